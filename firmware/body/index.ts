@@ -3,8 +3,7 @@
 export type { AllowConfig, DeviceName } from '../settings/swarm-config.ts';
 export { bodyOf } from './bodies.ts';
 export { configuredLeaveMs, usablePads } from './context.ts';
-export { programFolders } from './data-folder.ts';
 export { connectionOf, GPIO_DEVICE } from './johnny-five.ts';
-export { withKeysHidden } from './key-variables.ts';
 export { openRobot, requireNoHazard } from './open-body.ts';
 export { openPadMemory } from './pad-memory.ts';
+export { programFolders, withKeysHidden } from './program-environment.ts';

@@ -8,30 +8,79 @@ import { delimiter, join, resolve } from 'node:path';
 import type * as z from 'zod';
 import { usesLibrary } from '../../hardware/program/node-runtime.ts';
 import { SocketPathError, socketPathProblem } from '../../hardware/program/socket-path.ts';
-import { BoardError } from '../platform/board-error.ts';
-import { UserError } from '../platform/user-error.ts';
+import { shownPath } from '../platform/command-line.ts';
+import { BoardError, UserError } from '../platform/errors.ts';
 import type { BoardRole } from '../settings/default-boards.ts';
 import type { Finding } from '../settings/finding.ts';
-import { membersAt, pathText, valueAt } from '../settings/path.ts';
-import { optional, type SchemaKit } from '../settings/schema-kit.ts';
+import { HOME, homeProblem, linkHint, membersAt, pathText, valueAt } from '../settings/path.ts';
+import { optional, rule, type SchemaKit } from '../settings/schema-kit.ts';
 import { sharedId } from '../settings/shared-id.ts';
-import { shownPath } from '../settings/shown-path.ts';
 import type {
   AllowConfig,
   ProgramBoardConfig,
+  ProgramFilesConfig,
   SocketBoardConfig,
 } from '../settings/swarm-config.ts';
 import { allowSchema, groupSchema, resolveAllow } from './allow.ts';
 import { type BodyContext, ownRobotPorts, portsOf } from './context.ts';
-import { programFolders } from './data-folder.ts';
 import type { BodyKind, ResolveContext } from './kind.ts';
-import {
-  commandSchema,
-  type FilesEntry,
-  filesSchema,
-  rejectHome,
-  resolveFiles,
-} from './program-options.ts';
+import { programFolders, withKeysHidden } from './program-environment.ts';
+
+interface FilesEntry {
+  readonly files?: readonly string[];
+  readonly requirements?: string;
+}
+
+/** Rejects a leading `~`, because no shell expands these values. */
+const rejectHome = rule(homeProblem);
+
+/** Unlike a command, a deployed path cannot be absolute, so expanding `~` would not help. */
+function deployedHomeProblem(path: string): string | null {
+  const home = HOME.exec(path)?.[0];
+  if (home === undefined) return null;
+  return (
+    `'${home}' is not expanded here, and the path must be relative to the swarm file's directory; ` +
+    `if it is outside, ${linkHint(path)}`
+  );
+}
+
+/** A program and its arguments. */
+function commandSchema({ z }: SchemaKit) {
+  return z
+    .array(z.string().regex(/\S/, { error: 'remove the blank argument' }).check(rejectHome))
+    .min(1);
+}
+
+function filesSchema({ z }: SchemaKit): z.ZodRawShape {
+  const path = z
+    .string()
+    .regex(/\S/, { error: 'specify a path, or remove the entry' })
+    .check(rule(deployedHomeProblem));
+  return {
+    files: optional(
+      z.array(path),
+      'Additional files and directories that roost flash deploys with your program, relative to the ' +
+        "swarm file. %id is replaced with the member's ID.",
+      ['./lib', './maps/%id.json'],
+    ),
+    requirements: optional(
+      path,
+      'A pip requirements file that lists the Python packages that your program needs.',
+      './requirements.txt',
+    ),
+  };
+}
+
+function resolveFiles(
+  { files, requirements }: FilesEntry,
+  { withId, folder }: ResolveContext,
+): ProgramFilesConfig {
+  return {
+    folder,
+    ...(files && { files: files.map(withId) }),
+    ...(requirements && { requirements: withId(requirements) }),
+  };
+}
 
 interface CommonEntry extends FilesEntry {
   readonly leaveMs?: number;
@@ -189,7 +238,6 @@ async function programConnection(
   { config, self }: BodyContext,
 ) {
   if (board.kind === 'socket') return board;
-  const { withKeysHidden } = await import('./key-variables.ts');
   return withKeysHidden({ ...board, ...programFolders(config, sharedId(config, self)) }, config);
 }
 

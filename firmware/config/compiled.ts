@@ -11,7 +11,6 @@ import { createHash } from 'node:crypto';
 import { lstatSync, readFileSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { BoardConfig, SwarmConfig } from '../settings/swarm-config.ts';
-import { frozen } from './frozen.ts';
 
 export function compiledPath(swarmFile: string): string {
   return `${swarmFile}.compiled.json`;
@@ -122,4 +121,12 @@ function parsed(text: string): CompiledFile | null {
   } catch {
     return null;
   }
+}
+
+/** Freezes deeply. A Map cannot be frozen, but its type prevents changes, and its values are frozen. */
+export function frozen<T>(value: T): T {
+  if (typeof value !== 'object' || value === null) return value;
+  const parts = value instanceof Map ? value.values() : Object.values(value);
+  for (const part of parts) frozen(part);
+  return Object.freeze(value);
 }

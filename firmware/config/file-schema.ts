@@ -1,14 +1,15 @@
 /**
- * The JSON Schema of swarm.yaml as users write it, for editors. Beyond the settings of one zone, it
- * allows several zones and ranges of ids. Validation does not use this schema: it checks each
- * assembled zone separately (zones.ts).
+ * The JSON Schemas of swarm.yaml and board files as users write them, for editors. Beyond the settings
+ * of one zone, the first allows several zones and ranges of ids. Validation does not use it: it checks
+ * each assembled zone separately (zones.ts).
  */
 
 import * as z from 'zod';
+import { padBoardSchema, robotBoardSchema } from '../../hardware/board/schema.ts';
+import type { BoardRole } from '../settings/default-boards.ts';
 import { described, optional } from '../settings/schema-kit.ts';
 import { robotsEntry } from './identical-robots.ts';
 import { robotBoard, robotSchema, swarmSchema } from './schema.ts';
-import { jsonSchemaText } from './schema-json.ts';
 
 const ids = described(
   z.string().regex(/\d\.\.\d+$/),
@@ -105,4 +106,18 @@ const fileSchema = z
 /** The JSON Schema of swarm.yaml, as text. */
 export function schemaJson(): string {
   return jsonSchemaText('swarm', 'Roost swarm file', fileSchema);
+}
+
+/** Uses draft 7, which yaml-language-server supports best. `name` becomes part of the `$id`. */
+export function jsonSchemaText(name: string, title: string, shape: z.ZodType): string {
+  const { $schema, ...schema } = z.toJSONSchema(shape, { target: 'draft-7', io: 'input' });
+  const head = { $schema, $id: `urn:roost:schema:${name}:1`, title };
+  return `${JSON.stringify({ ...head, ...schema }, null, 2)}\n`;
+}
+
+/** The JSON Schemas of board files, for editors. */
+export function boardSchemaJson(role: BoardRole): string {
+  return role === 'robot'
+    ? jsonSchemaText('board-robot', 'Roost robot board file', robotBoardSchema)
+    : jsonSchemaText('board-pad', 'Roost pad board file', padBoardSchema);
 }

@@ -1,10 +1,9 @@
 /** Looks up a member by the id that the user typed. */
 
 import { listedPads, listedRobots, type MemberIndex, memberOf } from '../../src/protocol/index.ts';
-import { commandFor } from '../platform/command-line.ts';
+import { commandFor, shownPath } from '../platform/command-line.ts';
 import { configError } from '../settings/config-error.ts';
 import { nearest } from '../settings/nearest.ts';
-import { shownPath } from '../settings/shown-path.ts';
 import type { SwarmConfig } from '../settings/swarm-config.ts';
 
 /**

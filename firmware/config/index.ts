@@ -3,9 +3,9 @@
  * zod, so a member imports firmware/member/index.ts instead.
  */
 
+export { shownPath } from '../platform/command-line.ts';
 export { udpAddressesOf } from '../radio/udp/file-rules.ts';
 export { boardOf, membersOnBoard, PADS_VARIABLE, padsHostedBy } from '../settings/board-of.ts';
-export type { ChargingConfig } from '../settings/charging-config.ts';
 export { configError, type Problem, problemText } from '../settings/config-error.ts';
 export { type BoardRole, isShippedBoard, shippedBoardFile } from '../settings/default-boards.ts';
 export {
@@ -56,7 +56,6 @@ export {
   withoutSecrets,
 } from '../settings/path.ts';
 export { IDENTICAL_ID } from '../settings/shared-id.ts';
-export { shownPath } from '../settings/shown-path.ts';
 export {
   type FileHints,
   parseSource,
@@ -68,6 +67,7 @@ export {
   asListed,
   type BatterySetting,
   type BoardConfig,
+  type ChargingConfig,
   isWired,
   type LinkConfig,
   type NotifyTarget,
@@ -106,7 +106,7 @@ export { parseBoard, readBoardFile } from './board-file.ts';
 export { levelSchema, robotChargingSchema } from './charging-entry.ts';
 export { compileSwarm } from './compile.ts';
 export { deriveSettings, isDerivedAddress } from './derived-settings.ts';
-export { schemaJson } from './file-schema.ts';
+export { boardSchemaJson, jsonSchemaText, schemaJson } from './file-schema.ts';
 export { findMember } from './find-member.ts';
 export { isWiredBoard } from './hosted-pads.ts';
 export {
@@ -141,7 +141,6 @@ export { zoneSharers } from './radio-entry.ts';
 export { resolveMemberId } from './resolve-member.ts';
 export { derivedRank } from './roster.ts';
 export { swarmSchema } from './schema.ts';
-export { boardSchemaJson, jsonSchemaText } from './schema-json.ts';
 export { secretWarnings } from './secret-warnings.ts';
 export { applySettings } from './settings.ts';
 export { checkAgainst } from './shape.ts';

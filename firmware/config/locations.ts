@@ -8,9 +8,9 @@
 
 import { lstatSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
+import { shownPath } from '../platform/command-line.ts';
 import { DEFAULT_STATE } from '../settings/defaults.ts';
 import { valueAt } from '../settings/path.ts';
-import { shownPath } from '../settings/shown-path.ts';
 import { readState } from './stored-numbering.ts';
 
 export interface Locations {

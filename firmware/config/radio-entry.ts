@@ -4,7 +4,7 @@ import * as z from 'zod';
 import { allRobots, hasController } from '../../src/protocol/index.ts';
 import { MAX_LINKS } from '../../src/radio/duplicate-filter.ts';
 import { type Sharers, sharersOf, type TimingProfile } from '../../src/radio/timing.ts';
-import { serialSettings } from '../radio/serial-settings.ts';
+import { serialSettings } from '../radio/serial/schema.ts';
 import { linksIn, TRANSPORTS, transportOf, type WrittenLink } from '../radio/transports.ts';
 import { DEFAULT_PROFILE } from '../settings/defaults.ts';
 import type { Finding } from '../settings/finding.ts';

@@ -1,9 +1,8 @@
 /** Warnings about key and password files that a release accepted, although they look like mistakes. */
 
 import { readFileSync, statSync } from 'node:fs';
-import { quoted } from '../platform/shell-word.ts';
+import { quoted, shownPath } from '../platform/command-line.ts';
 import { isPassphrase, keyPath } from '../settings/key.ts';
-import { shownPath } from '../settings/shown-path.ts';
 import type { SwarmConfig } from '../settings/swarm-config.ts';
 import { decodeText, oddCharacters } from '../settings/text/decode.ts';
 import { MAX_SECRET_BYTES } from '../settings/text/read-file.ts';

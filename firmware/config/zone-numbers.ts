@@ -7,7 +7,7 @@
  */
 
 import type { Roster } from '../../src/protocol/index.ts';
-import { swarmCommand } from '../platform/command-line.ts';
+import { shownPath, swarmCommand } from '../platform/command-line.ts';
 import {
   extended,
   isCompatible,
@@ -19,7 +19,6 @@ import {
   renumber,
   withoutOrderMarks,
 } from '../settings/numbering.ts';
-import { shownPath } from '../settings/shown-path.ts';
 import type { Locations } from './locations.ts';
 import {
   lockKey,

@@ -1,12 +1,22 @@
-/** Describes the deployment from which a member runs, using the files that the guard keeps. */
+/**
+ * Describes the deployment from which a member runs, using the files that the guard keeps. If only the
+ * program differs, the guard switches deployments under a running member (docs/reference/deployment.md).
+ */
 
 import { createHash } from 'node:crypto';
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
-import { join, normalize } from 'node:path';
+import {
+  existsSync,
+  type FSWatcher,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  statSync,
+  watch,
+} from 'node:fs';
+import { dirname, join, normalize } from 'node:path';
 import type { Software } from '../../src/runtime/software.ts';
 import type { BoardConfig } from '../settings/swarm-config.ts';
 import { installedProgramId, PROGRAM_LIST } from '../update/board-program.ts';
-import { locateDeployment } from '../update/deployment-watch.ts';
 
 type Deployment = Omit<Software, 'version' | 'settings'>;
 
@@ -66,4 +76,53 @@ function programGroup(etc: string, board: BoardConfig): string {
   const requirements = 'requirements' in board && board.requirements;
   const text = JSON.stringify([entries, files || [], requirements || null]);
   return createHash('sha256').update(text).digest('hex').slice(0, 6);
+}
+
+interface DeploymentPlace {
+  /** The folder with the link `current`. */
+  readonly root: string;
+  readonly etc: string;
+  readonly number: number;
+}
+
+/** Null unless the swarm file is part of a readable deployment. */
+function locateDeployment(swarmFile: string): DeploymentPlace | null {
+  try {
+    const etc = realpathSync(dirname(swarmFile));
+    const [, root, number] = /^(.*)\/deployments\/(\d+)\/etc$/.exec(etc) ?? [];
+    return root === undefined ? null : { root, etc, number: Number(number) };
+  } catch {
+    return null;
+  }
+}
+
+/**
+ * Calls `onSwitch` for one switch at a time. Returns null if switches cannot be noticed, in which
+ * case the guard restarts the member.
+ */
+export function watchDeployment(
+  swarmFile: string,
+  onSwitch: (number: number) => Promise<void>,
+): { readonly first: number; close(): void } | null {
+  const place = locateDeployment(swarmFile);
+  if (place === null) return null;
+  let followed = place.number;
+  const follow = async (): Promise<void> => {
+    const number = locateDeployment(swarmFile)?.number ?? followed;
+    if (number === followed) return;
+    followed = number;
+    await onSwitch(number);
+  };
+  let following = Promise.resolve();
+  let watcher: FSWatcher;
+  try {
+    watcher = watch(place.root, { persistent: false }, () => {
+      following = following.then(follow);
+    });
+  } catch {
+    return null;
+  }
+  // The guard also restarts a member that misses a switch.
+  watcher.on('error', () => {});
+  return { first: place.number, close: () => watcher.close() };
 }

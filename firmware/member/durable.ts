@@ -12,8 +12,7 @@ import { decodeDurable } from '../../src/runtime/durable-file.ts';
 import type { Random } from '../../src/runtime/ports.ts';
 import { nodeCrypto } from '../platform/crypto.ts';
 import type { FileStore } from '../store/file-store.ts';
-import { StoreError } from '../store/store-error.ts';
-import { laterVersionError } from '../store/unreadable.ts';
+import { laterVersionError, StoreError } from '../store/store-error.ts';
 
 interface StartState {
   readonly durable: Durable;

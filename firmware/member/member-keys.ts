@@ -12,7 +12,7 @@ import type { KeyWatch } from '../../src/wire/link.ts';
 import { type KeyNews, Rekey, type RekeyInput, type RekeyOutput } from '../../src/wire/rekey.ts';
 import type { Keyed, ServiceFrame } from '../../src/wire/service-frames.ts';
 import type { Log } from '../platform/log.ts';
-import { keptKeysName } from '../settings/key-file.ts';
+import { keptKeysName } from '../settings/key.ts';
 import { formatKeyFile } from '../settings/key-text.ts';
 import { type Disk, systemDisk } from '../store/disk.ts';
 import { replaceFile } from '../store/replace-file.ts';

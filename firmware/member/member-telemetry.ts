@@ -21,10 +21,10 @@ import {
   type Integration,
   type LocalMember,
   openTelemetry,
+  PublishedNames,
 } from '../telemetry/open-telemetry.ts';
 import type { OutputBuffer } from '../telemetry/output/buffer.ts';
 import { outputResponder } from '../telemetry/output/messages.ts';
-import { PublishedNames } from '../telemetry/published-names.ts';
 import type { TelemetryPlatform } from '../telemetry/telemetry.ts';
 import type { TopicOwner } from '../telemetry/topics.ts';
 import { updateListener } from '../update/listener.ts';

@@ -5,8 +5,8 @@
 
 import { existsSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
-import type { LevelOverrides } from '../../src/roles/charging/index.ts';
 import {
+  type LevelOverrides,
   MINUTES_PER_DAY,
   overridesAt,
   WEEKDAYS,
@@ -14,7 +14,7 @@ import {
 } from '../../src/roles/charging/index.ts';
 import type { Log } from '../platform/log.ts';
 import type { Timers } from '../platform/timer.ts';
-import type { ChargingConfig } from '../settings/charging-config.ts';
+import type { ChargingConfig } from '../settings/swarm-config.ts';
 
 const MINUTE_MS = 60_000;
 /** A board without a real-time clock starts in 1970 or 2000, until it reaches a time server. */

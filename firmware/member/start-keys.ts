@@ -5,16 +5,13 @@
 
 import { join } from 'node:path';
 import { type KeyRing, mergeRings, withoutOlder } from '../../src/wire/keyring.ts';
-import { commandFor } from '../platform/command-line.ts';
+import { commandFor, shownPath } from '../platform/command-line.ts';
 import { type ConfigError, configError } from '../settings/config-error.ts';
-import { keyPath } from '../settings/key.ts';
-import { type KeyScope, keptKeysName, loadKeyFile } from '../settings/key-file.ts';
+import { type KeyScope, keptKeysName, keyPath, loadKeyFile } from '../settings/key.ts';
 import { isOfLaterVersion, type KeyFile, parseKeyFile } from '../settings/key-text.ts';
-import { shownPath } from '../settings/shown-path.ts';
 import type { KeyConfig } from '../settings/swarm-config.ts';
 import { type Disk, systemDisk } from '../store/disk.ts';
-import { describeFileError, StoreError } from '../store/store-error.ts';
-import { laterVersionError } from '../store/unreadable.ts';
+import { describeFileError, laterVersionError, StoreError } from '../store/store-error.ts';
 import { readFlashed } from '../update/flashed.ts';
 
 export interface StartKeys {

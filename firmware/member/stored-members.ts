@@ -21,9 +21,8 @@ import {
   storedStates,
   withListedMembers,
 } from '../config/stored-numbering.ts';
-import { commandFor, swarmCommand } from '../platform/command-line.ts';
+import { commandFor, shownPath, swarmCommand } from '../platform/command-line.ts';
 import { configError } from '../settings/config-error.ts';
-import { shownPath } from '../settings/shown-path.ts';
 import type { SwarmConfig } from '../settings/swarm-config.ts';
 import type { Disk } from '../store/disk.ts';
 

@@ -7,8 +7,8 @@
  */
 
 import { X509Certificate } from 'node:crypto';
+import { shownPath } from '../platform/command-line.ts';
 import { ConfigError } from '../settings/config-error.ts';
-import { shownPath } from '../settings/shown-path.ts';
 import { decodeText } from '../settings/text/decode.ts';
 import { MAX_CERTIFICATES_BYTES, readBytes } from '../settings/text/read-file.ts';
 

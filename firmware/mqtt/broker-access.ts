@@ -5,10 +5,10 @@
  * its credentials once, for all its connections.
  */
 
+import { shownPath } from '../platform/command-line.ts';
 import { type BrokerCredentials, NO_CREDENTIALS } from '../settings/broker-url.ts';
 import { configError } from '../settings/config-error.ts';
 import { readSecret } from '../settings/key.ts';
-import { shownPath } from '../settings/shown-path.ts';
 import { connectsToTelemetry, type SwarmConfig } from '../settings/swarm-config.ts';
 import { textOf } from '../settings/text/read-file.ts';
 

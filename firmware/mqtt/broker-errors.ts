@@ -1,7 +1,7 @@
 /** Turns MQTT, socket and TLS errors into messages that include a fix. */
 
+import { shownPath } from '../platform/command-line.ts';
 import type { BrokerAddress } from '../settings/broker-url.ts';
-import { shownPath } from '../settings/shown-path.ts';
 import { lookup } from './host-lookup.ts';
 
 const UNAVAILABLE = 3;

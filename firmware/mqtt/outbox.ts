@@ -8,7 +8,7 @@
  */
 
 import type { MqttClient } from 'mqtt';
-import { publishPacket } from './publish-packet.ts';
+import { publishPacket } from './packets.ts';
 import { kindOf, type OutgoingMessage, type Refusals } from './refusals.ts';
 
 const PINGREQ = Uint8Array.of(0xc0, 0);

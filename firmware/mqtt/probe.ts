@@ -9,8 +9,7 @@ import { type BrokerCredentials, isSecure, parseBrokerUrl } from '../settings/br
 import { readAuthority } from './authority.ts';
 import { describeBrokerError } from './broker-errors.ts';
 import { type ClientConnection, type ClientOptions, clientOpener } from './open-client.ts';
-import { publishPacket } from './publish-packet.ts';
-import { requestSubscription } from './subscribe-packet.ts';
+import { publishPacket, requestSubscription } from './packets.ts';
 import { MAX_HANDSHAKE_MS } from './tcp.ts';
 
 export interface ProbeTarget {

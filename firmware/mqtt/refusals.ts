@@ -8,8 +8,8 @@
  */
 
 import { raiseSizeLimit } from './broker-errors.ts';
+import { SUBSCRIBE_BYTES } from './packets.ts';
 import { acceptsWill, type ClientWill, type ProbeTarget } from './probe.ts';
-import { SUBSCRIBE_BYTES } from './subscribe-packet.ts';
 
 export interface OutgoingMessage {
   readonly topic: string;

@@ -8,8 +8,8 @@
  */
 
 import type { MqttClient } from 'mqtt';
+import { filterBatches, requestSubscription } from './packets.ts';
 import type { Refusals } from './refusals.ts';
-import { filterBatches, requestSubscription } from './subscribe-packet.ts';
 
 const OVERLAP_MS = 2000;
 /** A retry waits this long for another SUBSCRIBE to be answered. */

@@ -1,8 +1,8 @@
 /** Outgoing TCP connections that tolerate a slow network, and a host with an unreachable address. */
 
+import { existsSync } from 'node:fs';
 import { connect, type LookupFunction, type Socket } from 'node:net';
 import { lookup } from './host-lookup.ts';
-import { hostToDial } from './local-broker.ts';
 
 /** Two seconds, with a margin. */
 export const MAX_ROUND_TRIP_MS = 2500;
@@ -65,4 +65,20 @@ export function watchProgress(socket: Socket, onProgress: () => void): () => voi
     if (last !== before) onProgress();
   }, POLL_MS).unref();
   return () => clearInterval(timer);
+}
+
+/** `HOST:PORT` as the swarm file names the broker. `roost flash` sets it on the hub. */
+export const LOCAL_BROKER_VARIABLE = 'ROOST_LOCAL_BROKER';
+export const HUB_BROKER_FOLDER = '/etc/roost-broker';
+
+/**
+ * The services on a hub reach its broker over loopback, whatever happens to the board's address. The
+ * certificate is still checked against the broker's own name.
+ */
+export function hostToDial(host: string, port: number, env = process.env): string {
+  // A new hub that was flashed separately has no broker yet.
+  const isLocal =
+    env[LOCAL_BROKER_VARIABLE] === `${host}:${port}` &&
+    existsSync(`${env.ROOST_ROOT ?? ''}${HUB_BROKER_FOLDER}`);
+  return isLocal ? '127.0.0.1' : host;
 }

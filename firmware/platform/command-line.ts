@@ -1,6 +1,9 @@
-/** Builds command lines, in which a leading dash must not turn an ID or a path into an option. */
+/**
+ * Formats the paths and commands that messages show. A leading dash must not turn an ID or a path
+ * into an option.
+ */
 
-import { onFile, quoted } from './shell-word.ts';
+import { relative, sep } from 'node:path';
 
 /** The same path in a form that no program reads as an option. */
 export function pathArgument(path: string): string {
@@ -55,4 +58,25 @@ export function commandFor(
 /** A command to suggest for the whole swarm: `roost flash --all`. */
 export function swarmCommand(command: string, options = '', own: Invocation = {}): string {
   return commandFor(command, undefined, options, own);
+}
+
+/** Relative for a path below the working folder, absolute otherwise. */
+export function shownPath(path: string): string {
+  const near = relative(process.cwd(), path);
+  return near === '' || near === '..' || near.startsWith(`..${sep}`) ? path : pathArgument(near);
+}
+
+/** Quotes any text as a single word for a POSIX shell. */
+export function shellWord(text: string): string {
+  return `'${text.replaceAll("'", "'\\''")}'`;
+}
+
+/** Like `shellWord`, but quotes only if necessary, for commands shown to the user. */
+export function quoted(text: string): string {
+  return /^[\w./@:+-]+$/.test(text) ? text : shellWord(text);
+}
+
+/** The `-c FILE` option for a suggested command. Empty for the default swarm file. */
+export function onFile(file: string): string {
+  return file === 'swarm.yaml' ? '' : ` -c ${quoted(file)}`;
 }

@@ -5,7 +5,7 @@ export { bindProblem, memberAddresses, portText, unicastTransport } from './memb
 export { openRadio } from './open-radio.ts';
 export { capacityText } from './radio-capacity.ts';
 export { radioCapacity, radioWarnings, sharedProfile } from './radio-fit.ts';
-export type { SerialConfig } from './serial/config.ts';
+export type { SerialConfig } from './serial/modules.ts';
 export { portConflictOf } from './serial/silence-watch.ts';
 export type { Transport } from './transport.ts';
 export {

@@ -16,8 +16,7 @@ import { nodeCrypto } from '../platform/crypto.ts';
 import { type SwarmConfig, serialLink } from '../settings/swarm-config.ts';
 import { capacityOf, capacityWarnings, type RadioCapacity } from './radio-capacity.ts';
 import { bandLimitOf, dutyShareOf } from './serial/band.ts';
-import type { SerialConfig } from './serial/config.ts';
-import { moduleOf } from './serial/modules.ts';
+import { moduleOf, type SerialConfig } from './serial/modules.ts';
 import { driverOf } from './serial/open.ts';
 
 /** The number of robots that a TOKEN reports on in a large swarm. */

@@ -9,9 +9,14 @@ import { headerOf } from '../../src/wire/frame.ts';
 import { ADMINISTRATOR } from '../../src/wire/service-frames.ts';
 import type { LinkConfig } from '../settings/swarm-config.ts';
 import { type LinkLabel, LinkWatch } from './link-watch.ts';
-import { removedMembers } from './removed-members.ts';
 import { ScheduledRadio } from './scheduled-radio.ts';
-import type { OpenedRadio, OpenRadioOptions, RadioOpener, SharedChannel } from './transport.ts';
+import {
+  type OpenedRadio,
+  type OpenRadioOptions,
+  type RadioOpener,
+  removedMembers,
+  type SharedChannel,
+} from './transport.ts';
 import { radioBrokerUrls, transportOf } from './transports.ts';
 
 /** A stuck serial driver must not keep the process from stopping. */

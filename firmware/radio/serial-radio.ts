@@ -7,7 +7,7 @@ import { headerOf } from '../../src/wire/frame.ts';
 import { fractionsOf, systemRandom } from '../platform/random.ts';
 import { longestSilenceMs } from '../settings/defaults.ts';
 import { sharedProfile } from './radio-fit.ts';
-import type { SerialConfig } from './serial/config.ts';
+import type { SerialConfig } from './serial/modules.ts';
 import { openSerialRadio, type SerialRadio } from './serial/open.ts';
 import { SharedModule } from './shared-serial.ts';
 import {

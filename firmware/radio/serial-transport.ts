@@ -2,7 +2,7 @@
 
 import type { LinkConfigs } from '../settings/swarm-config.ts';
 import { dutyShareOf } from './serial/band.ts';
-import type { SerialConfig } from './serial/config.ts';
+import type { SerialConfig } from './serial/modules.ts';
 import type { Transport } from './transport.ts';
 
 declare module '../settings/swarm-config.ts' {

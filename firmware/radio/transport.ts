@@ -7,7 +7,14 @@
  */
 
 import type { ZodType } from 'zod';
-import { type MemberIndex, memberOf, type Roster } from '../../src/protocol/index.ts';
+import {
+  listedPads,
+  listedRobots,
+  type MemberIndex,
+  memberIds,
+  memberOf,
+  type Roster,
+} from '../../src/protocol/index.ts';
 import type { SharedProfile } from '../../src/radio/profile.ts';
 import type { Timeline } from '../../src/radio/timeline.ts';
 import type { TimingProfile } from '../../src/radio/timing.ts';
@@ -87,7 +94,7 @@ export interface ZoneBoards {
 }
 
 interface TransportKit extends SchemaKit {
-  /** Passed in because the schema of the radio modules imports zod (serial-settings.ts). */
+  /** Passed in because the schema of the radio modules imports zod (serial/schema.ts). */
   readonly serialSettings: TransportSettings<LinkConfigs['serial']>;
 }
 
@@ -164,6 +171,12 @@ export interface RadioGroup {
 
 export function localMembers(roster: Roster, group: RadioGroup | undefined): MemberIndex[] {
   return (group?.ids ?? []).flatMap((id) => memberOf(roster, id) ?? []);
+}
+
+/** The members that still have a number, but that the swarm file no longer lists. */
+export function removedMembers(roster: Roster): ReadonlySet<MemberIndex> {
+  const listed = new Set([...listedRobots(roster), ...listedPads(roster)].map(({ id }) => id));
+  return new Set(memberIds(roster).flatMap((id, member) => (listed.has(id) ? [] : member)));
 }
 
 export interface RedundancyListener {

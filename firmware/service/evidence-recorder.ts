@@ -4,13 +4,14 @@
  * flapping link neither wears the card nor uses up the writes that a flat battery needs.
  */
 
+import { readdirSync, readFileSync } from 'node:fs';
 import { uptime } from 'node:os';
+import { join } from 'node:path';
 import { plainLine } from '../../src/common/plain-text.ts';
 import type { Alarm } from '../../src/protocol/index.ts';
 import type { Clock } from '../../src/runtime/ports.ts';
 import { bootId, type EvidenceEntry, evidenceLine } from './evidence-file.ts';
 import type { ServiceStatus } from './status.ts';
-import { findUndervoltageFlag } from './undervoltage.ts';
 
 /** Shorter than the 2 s for which the kernel shows an undervoltage. */
 export const SAMPLE_EVERY_MS = 1500;
@@ -167,4 +168,29 @@ function detailOf({ event, detail, count }: Pending): string {
   // Cut between words, because a report would not recognize half of a secret.
   const text = bytes.length > MAX_DETAIL_BYTES ? start.replace(/\S*$/, '...') : start;
   return count > 1 && event !== 'slowest-save' ? `${text} (${count} times)`.trim() : text;
+}
+
+/**
+ * Returns a function that reads a Raspberry Pi's undervoltage flag, which needs no privileges but
+ * covers only the last 2 s (drivers/hwmon/raspberrypi-hwmon.c in Linux). Both return null if the
+ * machine does not report it.
+ */
+export function findUndervoltageFlag(root: string): (() => boolean | null) | null {
+  const folder = join(root, 'sys/class/hwmon');
+  const read = (chip: string, name: string): string | null =>
+    orNull(() => readFileSync(join(folder, chip, name), 'utf8').trim());
+  const chip = orNull(() => readdirSync(folder))?.find((one) => read(one, 'name') === 'rpi_volt');
+  if (chip === undefined) return null;
+  return () => {
+    const flag = read(chip, 'in0_lcrit_alarm');
+    return flag === '0' || flag === '1' ? flag === '1' : null;
+  };
+}
+
+function orNull<T>(read: () => T): T | null {
+  try {
+    return read();
+  } catch {
+    return null;
+  }
 }

@@ -9,8 +9,7 @@ import {
 } from '../../src/radio/timing.ts';
 import { type ChargingSettings, SETTLE_MS } from '../../src/roles/charging/index.ts';
 import { virtualUndockMs } from '../../src/roles/index.ts';
-import type { ChargingConfig } from './charging-config.ts';
-import type { SwarmConfig } from './swarm-config.ts';
+import type { ChargingConfig, SwarmConfig } from './swarm-config.ts';
 
 export const DEFAULT_PROFILE: TimingProfile = 'lan';
 export const DEFAULT_STATE = './state';

@@ -20,13 +20,13 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { KEY_BYTES, sendingKey } from '../../src/wire/keyring.ts';
-import { quoted } from '../platform/shell-word.ts';
-import { flushFolder } from '../store/files.ts';
+import { KEY_BYTES, namespaceOf, ringOfOne, sendingKey } from '../../src/wire/keyring.ts';
+import { quoted, shownPath } from '../platform/command-line.ts';
+import { nodeCrypto } from '../platform/crypto.ts';
+import { flushFolder } from '../store/disk.ts';
 import { boardOf } from './board-of.ts';
 import { type ConfigError, configError } from './config-error.ts';
 import { KEY_TEXT_START, type KeyFile, parseKeyFile } from './key-text.ts';
-import { shownPath } from './shown-path.ts';
 import type { KeyConfig, SwarmConfig } from './swarm-config.ts';
 import { decodeText, oddCharacters } from './text/decode.ts';
 import { type FileHints, MAX_SECRET_BYTES, readBytes } from './text/read-file.ts';
@@ -287,4 +287,51 @@ function exposedIn(folder: string): string[] {
     // Most swarms lack some of these folders.
     return [];
   }
+}
+
+/** The part of the configuration that determines the keys. */
+export interface KeyScope extends Pick<SwarmConfig, 'hostedPads'> {
+  readonly key: KeyConfig;
+  readonly swarm: string;
+  readonly zone: string;
+}
+
+/** Loads the key file of `id`, in either form. Throws a ConfigError for another swarm or zone. */
+export function loadKeyFile(
+  config: KeyScope,
+  id: string = ADMINISTRATOR_ID,
+  env: NodeJS.ProcessEnv = process.env,
+): KeyFile {
+  const material = loadKeyMaterial(config, env, id);
+  const { swarm, zone } = config;
+  if (material.form === 'plain') {
+    const ring = ringOfOne(namespaceOf(nodeCrypto, material.key, swarm, zone), material.key);
+    return { swarm, zone, member: null, kek: null, ring, readmitted: new Map() };
+  }
+  const { file } = material;
+  const where =
+    'env' in config.key
+      ? `environment variable ${config.key.env}`
+      : shownPath(ownKeyPath(config, config.key.file, id));
+  checkScope(file, config, where);
+  return file;
+}
+
+/** Throws ConfigError when a key file is for another swarm or zone. */
+export function checkScope(
+  file: KeyFile,
+  { swarm, zone }: { readonly swarm: string; readonly zone: string },
+  where: string,
+): void {
+  if (file.swarm === swarm && file.zone === zone) return;
+  throw configError(
+    where,
+    `this key is for swarm ${file.swarm}, zone ${file.zone}, but the swarm file is for swarm ${swarm}, zone ${zone}`,
+    'use the key file for this zone; each zone has a separate key',
+  );
+}
+
+/** The name of the file in which a member keeps received keys. */
+export function keptKeysName(id: string): string {
+  return `${id}.keys`;
 }

@@ -3,7 +3,7 @@
 import { homedir } from 'node:os';
 import { plainLine } from '../../src/common/plain-text.ts';
 import { withoutSecrets } from '../../src/runtime/credentials.ts';
-import { quoted } from '../platform/shell-word.ts';
+import { quoted } from '../platform/command-line.ts';
 
 export { withoutSecrets };
 

@@ -5,9 +5,13 @@ import type { PlugBoard } from '../../hardware/plug/board.ts';
 import type { Ros2Board } from '../../hardware/ros2/board.ts';
 import type { Roster, Timing } from '../../src/protocol/index.ts';
 import type { TimingProfile } from '../../src/radio/timing.ts';
+import type {
+  ChargingSettings,
+  NumbersIn,
+  ScheduleWindow,
+} from '../../src/roles/charging/index.ts';
 import type { StatedBattery } from '../../src/roles/index.ts';
 import { ORDER_NAMES } from '../../src/roles/member/orders.ts';
-import type { ChargingConfig } from './charging-config.ts';
 import type { NotifyFormat } from './webhook-url.ts';
 
 /** The names in the setting `signedCommands`. Stating `repair` changes nothing. */
@@ -293,3 +297,20 @@ export interface BatterySetting {
 }
 
 type Point = readonly [x: number, y: number];
+
+export interface ChargingConfig extends Omit<ChargingSettings, 'pads' | 'battery' | 'staleMs'> {
+  readonly schedule?: readonly ScheduleWindow[] | undefined;
+  /** The IANA time zone of the schedule. Absent means that each board uses its own. */
+  readonly timeZone?: string | undefined;
+  /** The robots that have settings of their own. Absent if there are none. */
+  readonly robots?: readonly RobotChargingConfig[] | undefined;
+}
+
+/** What one robot's entry overrides. `robotCharging` merges it with the swarm's settings. */
+interface RobotChargingConfig
+  extends NumbersIn<'window' | 'robot'>,
+    Pick<ChargingSettings, 'offDock'> {
+  readonly id: string;
+  /** The ids of the pads that the robot fits. Absent means all. */
+  readonly pads?: readonly string[] | undefined;
+}

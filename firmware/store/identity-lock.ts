@@ -17,7 +17,7 @@ import { readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { connect, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { prepareFolder } from './files.ts';
+import { prepareFolder } from './disk.ts';
 import { StoreError } from './store-error.ts';
 
 /** Another process already runs as this member. The message is for the user. */

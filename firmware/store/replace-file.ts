@@ -6,7 +6,7 @@
 import { randomUUID } from 'node:crypto';
 import { chmodSync, realpathSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type FileLayer, systemFiles } from './files.ts';
+import { type FileLayer, systemFiles } from './disk.ts';
 
 /** Rejects with the system's error. */
 export async function replaceFile(

@@ -44,3 +44,14 @@ export function describeFileError(verb: string, path: string, error: unknown): s
   if (known === undefined) return `cannot ${verb} ${path}: ${errorMessage(error)}`;
   return `cannot ${verb} ${path}: ${known[0]} (${code}); ${known[1]}`;
 }
+
+/**
+ * The error for a file from a later version. The member refuses to start, so the file stays intact
+ * and that version can resume from it.
+ */
+export function laterVersionError(path: string, reason: string): StoreError {
+  return new StoreError(
+    `${path} was written by a newer version of Roost (${reason}); the member cannot start without ` +
+      'this file and has not changed it, so install that version or a newer one',
+  );
+}

@@ -6,14 +6,15 @@
  */
 
 import { allRobots } from '../../src/protocol/index.ts';
+import type { OrderName } from '../../src/roles/member/orders.ts';
 import type { Random } from '../../src/runtime/ports.ts';
 import { hex } from '../../src/wire/bytes.ts';
 import { isSignedWith, parseSignature } from '../../src/wire/command-signature.ts';
 import { type KeyRing, keyOf } from '../../src/wire/keyring.ts';
 import { nodeCrypto } from '../platform/crypto.ts';
-import type { SwarmConfig } from '../settings/swarm-config.ts';
+import type { SignedName, SwarmConfig } from '../settings/swarm-config.ts';
 import { type Command, type CommandOutcome, describeCommand, type RefusalCode } from './command.ts';
-import { mustBeSigned } from './signed-commands.ts';
+import { memberOrderOf } from './member-order.ts';
 import { commandTopic, type TopicOwner } from './topics.ts';
 
 /** The `data` of a `stale-challenge` refusal: what a sender needs to sign the command. */
@@ -148,4 +149,19 @@ function unknownKeyText(keyId: number, { keys, sendingId }: KeyRing): string {
     keys.map(({ id }) => id),
   );
   return `the command is signed with key ${keyId}, but the member has key ${sendingId}; unless the key belongs to another swarm with the same name, ${fix}`;
+}
+
+/** Commands that do all that another one does, and would otherwise bypass its protection. */
+const INCLUDED: Partial<Record<OrderName, readonly OrderName[]>> = {
+  disable: ['hold', 'park'],
+  enable: ['resume'],
+};
+
+/** A repair needs no vote, so it alone could split the robots that guard a pad into two groups. */
+export function mustBeSigned(
+  { signedCommands = [] }: { readonly signedCommands?: readonly SignedName[] | undefined },
+  { verb, change = '' }: { readonly verb: OrderName; readonly change?: string },
+): boolean {
+  const isNamed = [verb, ...(INCLUDED[verb] ?? [])].some((name) => signedCommands.includes(name));
+  return isNamed || memberOrderOf(change)?.repairs !== undefined;
 }

@@ -6,6 +6,7 @@ export { serialNumber } from '../settings/serial-number.ts';
 export type { SignedName } from '../settings/swarm-config.ts';
 export { type CommandReply, parseCommand } from './command.ts';
 export { commandSigner } from './command-signer.ts';
+export { mustBeSigned } from './command-verifier.ts';
 export { gatewayTimes } from './gateway/gateway-times.ts';
 export { homeAssistantAnnouncer } from './home-assistant/announcer.ts';
 export { type Discovery, discoveryOf, discoveryTopic } from './home-assistant/discovery.ts';
@@ -18,7 +19,6 @@ export {
 export { memberOrderText } from './member-order.ts';
 export type { ListenAddress } from './metrics.ts';
 export { OutputClient } from './output/client.ts';
-export { mustBeSigned } from './signed-commands.ts';
 export { STATE_EXPIRY_MS, STATE_REFRESH_MS } from './state-publisher.ts';
 export { telemetryUrls } from './telemetry-url.ts';
 export {

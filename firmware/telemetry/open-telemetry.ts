@@ -15,7 +15,6 @@ import { connectsToTelemetry, type SwarmConfig } from '../settings/swarm-config.
 import { CommandVerifier } from './command-verifier.ts';
 import type { Commands } from './commands.ts';
 import type { TelemetryExtension } from './extension.ts';
-import { PublishedNames } from './published-names.ts';
 import { createTelemetry, type Telemetry, type TelemetryOptions } from './telemetry.ts';
 
 /** What the extension.ts of an integration exports. */
@@ -137,4 +136,31 @@ function namedTelemetry(context: ExtensionContext): Telemetry {
       return telemetry.close();
     },
   };
+}
+
+/** The display names that a member publishes: its own and, on a gateway, those of the others. */
+export class PublishedNames {
+  private names: ReadonlyMap<string, string>;
+  private readonly watchers = new Map<() => void, string>();
+
+  constructor(names: SwarmConfig['names']) {
+    this.names = new Map(names);
+  }
+
+  get(id: string): string | undefined {
+    return this.names.get(id);
+  }
+
+  /** Replaces all names. */
+  set(names: SwarmConfig['names']): void {
+    const before = this.names;
+    this.names = new Map(names);
+    for (const [onChange, id] of this.watchers) if (before.get(id) !== this.get(id)) onChange();
+  }
+
+  /** Returns a function that stops watching. */
+  watch(id: string, onChange: () => void): () => void {
+    this.watchers.set(onChange, id);
+    return () => void this.watchers.delete(onChange);
+  }
 }

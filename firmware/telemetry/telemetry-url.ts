@@ -1,6 +1,6 @@
 /** Finds the telemetry broker of a swarm with one or more zones. */
 
-import { UserError } from '../platform/user-error.ts';
+import { UserError } from '../platform/errors.ts';
 import type { SwarmConfig } from '../settings/swarm-config.ts';
 
 /**

@@ -6,8 +6,7 @@
  * as a timeout, after which all outstanding ranges are requested again. Pure: time is an argument.
  */
 
-import { CHUNK_BYTES } from './chunk.ts';
-import { type Range, WINDOW_BYTES } from './want.ts';
+import { CHUNK_BYTES, type Range, WINDOW_BYTES } from './chunk.ts';
 
 interface DownloadFile {
   readonly sha256: string;

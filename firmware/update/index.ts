@@ -1,9 +1,15 @@
 /** Entry point for the release and update formats that boards and `roost flash` share. */
 
-export { archOf } from './arch.ts';
 export { readUpdateBoard, type UpdateBoard } from './board-info.ts';
 export { commandChecksum } from './board-program.ts';
-export { CHUNK_BYTES, CHUNK_OVERHEAD_BYTES, sealChunk } from './chunk.ts';
+export {
+  CHUNK_BYTES,
+  CHUNK_OVERHEAD_BYTES,
+  type Range,
+  readWant,
+  sealChunk,
+  WINDOW_BYTES,
+} from './chunk.ts';
 export { BoardInstallation } from './installation.ts';
 export {
   type LiveSettings,
@@ -23,8 +29,15 @@ export {
   signSettings,
 } from './order.ts';
 export { FINAL_PHASES, type Phase, type Progress, readProgress } from './progress.ts';
-export { MANIFEST_FILE, type Manifest, type ReleaseFile, SUMS_FILE } from './release.ts';
-export { sha256, sha256OfFile } from './sha256.ts';
+export {
+  archOf,
+  MANIFEST_FILE,
+  type Manifest,
+  type ReleaseFile,
+  SUMS_FILE,
+  sha256,
+  sha256OfFile,
+} from './release.ts';
 export {
   newReleaseKeyText,
   publicKeyOf,
@@ -40,4 +53,3 @@ export {
   UPDATE_TOPICS,
   updateTopic,
 } from './topics.ts';
-export { type Range, readWant, WINDOW_BYTES } from './want.ts';

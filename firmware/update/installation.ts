@@ -7,8 +7,7 @@ import { existsSync, statSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { PHASES, type Phase } from './progress.ts';
-import { SUMS_FILE } from './release.ts';
-import { sha256OfFile } from './sha256.ts';
+import { SUMS_FILE, sha256OfFile } from './release.ts';
 import { type ListKind, listName, readSums } from './sums.ts';
 
 const RESULT_FILE = 'update-result';

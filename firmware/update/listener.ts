@@ -8,11 +8,11 @@ import { join } from 'node:path';
 import type { BoardConfig } from '../settings/swarm-config.ts';
 import type { Publish, TelemetryExtension } from '../telemetry/extension.ts';
 import type { TopicOwner } from '../telemetry/topics.ts';
-import { archOf } from './arch.ts';
 import type { BoardSettings, UpdateBoard } from './board-info.ts';
 import { commandChecksum, installedProgramId } from './board-program.ts';
 import type { SettingsUpdate } from './live-settings.ts';
 import type { UpdateReceiver } from './receiver.ts';
+import { archOf } from './release.ts';
 import { MEMBER_SUBSCRIBES, updateTopic } from './topics.ts';
 
 interface UpdateListenerOptions extends TopicOwner {

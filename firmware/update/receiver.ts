@@ -7,8 +7,7 @@
  */
 
 import type { KeyObject } from 'node:crypto';
-import { archOf } from './arch.ts';
-import { isChunkSigned, parseChunk } from './chunk.ts';
+import { isChunkSigned, parseChunk, wantText } from './chunk.ts';
 import { Download, type DownloadOptions } from './download.ts';
 import type { BoardInstallation } from './installation.ts';
 import type { SettingsUpdate } from './live-settings.ts';
@@ -24,11 +23,10 @@ import {
 } from './order.ts';
 import { refusalReason } from './order-policy.ts';
 import { FINAL_PHASES, type Phase, type Progress, progressText } from './progress.ts';
-import { sha256 as sha256Of } from './sha256.ts';
+import { archOf, sha256 as sha256Of } from './release.ts';
 import { publicKeyOf } from './signature.ts';
 import { listedFiles } from './sums.ts';
 import type { UpdateFolder } from './update-folder.ts';
-import { wantText } from './want.ts';
 
 interface UpdateReceiverOptions {
   readonly swarm: string;

@@ -14,10 +14,10 @@ import {
   sign,
   verify,
 } from 'node:crypto';
+import { shownPath } from '../platform/command-line.ts';
 import { configError } from '../settings/config-error.ts';
 import { readSecret } from '../settings/key.ts';
 import { publicKeyBytes } from '../settings/public-key.ts';
-import { shownPath } from '../settings/shown-path.ts';
 import { parsePastedText } from '../settings/text/read-file.ts';
 
 /** The kinds of signed message. */

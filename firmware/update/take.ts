@@ -14,7 +14,7 @@ import { dirname, join } from 'node:path';
 import { intactFiles } from './installation.ts';
 import { type FileList, MAX_ORDER_BYTES, type Order, readOrder, type SignedText } from './order.ts';
 import { type BoardFacts, refusalReason } from './order-policy.ts';
-import { sha256, sha256OfFile } from './sha256.ts';
+import { sha256, sha256OfFile } from './release.ts';
 import { type ListedFiles, type ListKind, listedFiles, listName } from './sums.ts';
 
 interface TakenUpdate {

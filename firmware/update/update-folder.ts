@@ -26,7 +26,7 @@ import {
 } from 'node:fs/promises';
 import { join } from 'node:path';
 import { replaceFile } from '../store/replace-file.ts';
-import { sha256OfFile } from './sha256.ts';
+import { sha256OfFile } from './release.ts';
 
 /** Sync interval. One large sync would delay writes of the member's own state. */
 const SYNC_BYTES = 256 * 1024;

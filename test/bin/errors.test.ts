@@ -1,6 +1,6 @@
 import { CommanderError } from 'commander';
 import { expect, test } from 'vitest';
-import { BoardError } from '../../firmware/platform/board-error.ts';
+import { BoardError } from '../../firmware/platform/errors.ts';
 import { configError } from '../../firmware/settings/config-error.ts';
 import { StoreError } from '../../firmware/store/store-error.ts';
 import { EXIT, ExitError, exitCodeOf } from '../../tools/cli/errors.ts';

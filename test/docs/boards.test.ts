@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parseBoard } from '../../firmware/config/board-file.ts';
-import { boardSchemaJson } from '../../firmware/config/schema-json.ts';
+import { boardSchemaJson } from '../../firmware/config/file-schema.ts';
 import { DEFAULTS } from '../../hardware/board/complete.ts';
 import { MODELS, pinsFor } from '../../hardware/board/pins.ts';
 

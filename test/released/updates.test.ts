@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import semver from 'semver';
 import { describe, expect, test } from 'vitest';
 import { version } from '../../firmware/platform/manifest.ts';
-import { archOf } from '../../firmware/update/arch.ts';
+import { archOf } from '../../firmware/update/release.ts';
 import { publicKeyOf } from '../../firmware/update/signature.ts';
 import type { takeUpdate } from '../../firmware/update/take.ts';
 import { roostHere } from '../bin/roost-here.ts';

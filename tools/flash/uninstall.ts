@@ -26,7 +26,7 @@ export interface UninstallReport {
 const KEPT =
   "The state, the history and the program's data stay in /var/lib/roost and /var/lib/roost-data";
 
-/** A robot leaves its pad when it is stopped. The byte in ID.pad is 0 once it has (store/pad-file.ts). */
+/** A robot leaves its pad when it is stopped. The byte in ID.pad is 0 once it has (store/pad-memory.ts). */
 const STOP_ROBOT = `systemctl stop roost-robot.service
 cat "$ROOST_ROOT/var/lib/roost/$1.pad" "$ROOST_ROOT"/var/lib/roost/*/"$1.pad" | od -An -tu1`;
 

@@ -21,7 +21,7 @@ import { MemberService } from '../../service/member-service.ts';
 import { IDENTICAL_ID } from '../../settings/shared-id.ts';
 import type { SwarmConfig } from '../../settings/swarm-config.ts';
 import { loadStartKeys } from '../start-keys.ts';
-import { openLedgerFile } from './ledger-file.ts';
+import { openLedgerFile } from './member-slots.ts';
 
 interface SlotSearchOptions {
   readonly config: SwarmConfig;

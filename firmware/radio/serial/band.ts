@@ -4,8 +4,7 @@
  * bands are not modeled.
  */
 
-import type { SerialConfig } from './config.ts';
-import { moduleOf } from './modules.ts';
+import { moduleOf, type SerialConfig } from './modules.ts';
 
 interface Limits {
   /** The duty cycle, 0 to 1. */

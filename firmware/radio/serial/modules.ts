@@ -10,7 +10,7 @@ import { HC12 } from './hc12.ts';
 import type { ModuleKind, PortConfig, PortFile } from './module-kind.ts';
 import { REYAX } from './reyax.ts';
 import { SIK } from './sik.ts';
-import { PLAIN } from './transparent.ts';
+import { PLAIN, type TransparentConfig } from './transparent.ts';
 import { XBEE } from './xbee.ts';
 
 /** The key is the value of `module:` for a transparent module, and of `driver:` for any other. */
@@ -29,6 +29,14 @@ export type ModuleName = keyof Modules;
 export type TransparentName = {
   [Name in ModuleName]: Modules[Name]['driver'] extends 'transparent' ? Name : never;
 }[ModuleName];
+
+type ConfigOf<Name extends ModuleName> = ReturnType<(typeof MODULES)[Name]['configOf']>;
+
+export type TransparentModule = ConfigOf<TransparentName>['module'];
+
+/** A module setting that is null is absent from the file, and the module keeps its own value. */
+export type SerialConfig =
+  TransparentConfig<TransparentModule> | ConfigOf<Exclude<ModuleName, TransparentName>>;
 
 /** The keys of `radio.serial` that select a module. */
 export interface ModuleSelector {

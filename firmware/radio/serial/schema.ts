@@ -4,11 +4,22 @@
  */
 
 import * as z from 'zod';
+import { DEFAULT_PROFILE } from '../../settings/defaults.ts';
+import { isMapping } from '../../settings/path.ts';
 import { described, optional, reject } from '../../settings/schema-kit.ts';
-import type { SerialConfig } from './config.ts';
+import type { LinkConfigs } from '../../settings/swarm-config.ts';
+import type { TransportSettings } from '../transport.ts';
 import type { Setting, Settings } from './module-kind.ts';
-import { isTransparent, MODULE_NAMES, MODULES, type ModuleName, moduleOfFile } from './modules.ts';
-import { validateSettings } from './validation.ts';
+import {
+  defaultTimingOf,
+  isTransparent,
+  MODULE_NAMES,
+  MODULES,
+  type ModuleName,
+  moduleOfFile,
+  type SerialConfig,
+} from './modules.ts';
+import { settingWarningsOf, validateSettings } from './validation.ts';
 
 const KINDS = Object.values(MODULES);
 
@@ -109,3 +120,22 @@ export function serialConfigOf(file: SerialFile): SerialConfig {
   const port = { path: file.path, baud: file.baud ?? kind.defaultBaud };
   return kind.configOf(file, port) as SerialConfig;
 }
+
+export const serialSettings: TransportSettings<LinkConfigs['serial'], SerialFile> = {
+  schema: serialSchema,
+  paths: [['path']],
+  defaultProfile: (written) =>
+    isMapping(written) ? defaultTimingOf(written as SerialFile) : DEFAULT_PROFILE,
+  warnings: (written, path) =>
+    settingWarningsOf(written).map(({ key, what, fix }) => {
+      return { path: [...path, key], what, fix };
+    }),
+  resolve(written, resolvePath) {
+    const config = serialConfigOf(written);
+    const { dutyPercent } = written;
+    return {
+      serial: { ...config, path: resolvePath(config.path) },
+      dutyShare: dutyPercent === undefined ? null : dutyPercent / 100,
+    };
+  },
+};

@@ -17,8 +17,7 @@ import {
 } from '../../../src/protocol/index.ts';
 import type { Radio } from '../../../src/runtime/ports.ts';
 import type { LinkConfigs } from '../../settings/swarm-config.ts';
-import { removedMembers } from '../removed-members.ts';
-import { localMembers, type OpenRadioOptions } from '../transport.ts';
+import { localMembers, type OpenRadioOptions, removedMembers } from '../transport.ts';
 import { formatAddress, type UdpAddress, udpAddressOf } from './address.ts';
 import { UdpFanOut } from './fan-out.ts';
 import { heartbeatOf } from './heartbeat.ts';

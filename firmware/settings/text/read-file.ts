@@ -4,10 +4,9 @@
  */
 
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
-import { quoted } from '../../platform/shell-word.ts';
+import { quoted, shownPath } from '../../platform/command-line.ts';
 import { ConfigError, configError } from '../config-error.ts';
 import { homeProblem } from '../path.ts';
-import { shownPath } from '../shown-path.ts';
 import { decodeText, describeOddCharacter, oddCharacters } from './decode.ts';
 
 /** How messages describe a file that is missing or is a folder. */

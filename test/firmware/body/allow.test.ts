@@ -4,7 +4,7 @@ import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { PRIVILEGED_GROUPS, PROTECTED_FOLDERS } from '../../../firmware/body/allow.ts';
-import { dataFolder } from '../../../firmware/body/data-folder.ts';
+import { dataFolder } from '../../../firmware/body/program-environment.ts';
 import { loadSwarm } from '../../../firmware/config/index.ts';
 import { accessFiles, assertDeployable } from '../../../tools/flash/etc/access.ts';
 import { scratchFolder } from '../../support/scratch.ts';

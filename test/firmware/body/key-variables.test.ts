@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { withKeysHidden } from '../../../firmware/body/key-variables.ts';
+import { withKeysHidden } from '../../../firmware/body/program-environment.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 
 const folder = scratchFolder();

@@ -9,8 +9,8 @@ import { describe, expect, test } from 'vitest';
 import type { BodyContext } from '../../../firmware/body/context.ts';
 import { openPad, openRobot } from '../../../firmware/body/open-body.ts';
 import { loadSwarm } from '../../../firmware/config/load.ts';
-import { BoardError } from '../../../firmware/platform/board-error.ts';
 import { monotonicClock } from '../../../firmware/platform/clock.ts';
+import { BoardError } from '../../../firmware/platform/errors.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 
 const folder = scratchFolder();

@@ -2,7 +2,7 @@ import { Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { type BrokerLinkOptions, openBrokerLink } from '../../../firmware/mqtt/broker-link.ts';
-import { publishPacket } from '../../../firmware/mqtt/publish-packet.ts';
+import { publishPacket } from '../../../firmware/mqtt/packets.ts';
 import { openMqttRadio } from '../../../firmware/radio/mqtt-radio.ts';
 import { allUp, type Station, stationOn } from '../../contracts/radio.ts';
 import { type FakeBroker, startFakeBroker } from '../../support/fake-broker.ts';

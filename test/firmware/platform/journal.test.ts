@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { journalText, writesToJournal } from '../../../firmware/platform/journal.ts';
-import { createLog } from '../../../firmware/platform/log.ts';
+import { createLog, journalText, writesToJournal } from '../../../firmware/platform/log.ts';
 
 describe('stderr goes to the journal', () => {
   const stat = () => ({ dev: 9, ino: 4711 });

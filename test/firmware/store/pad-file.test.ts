@@ -2,8 +2,8 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { loadPadFile } from '../../../firmware/body/pad-memory.ts';
 import { openFileStore } from '../../../firmware/store/file-store.ts';
-import { loadPadFile } from '../../../firmware/store/pad-file.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 
 const root = scratchFolder();

@@ -1,9 +1,8 @@
 // Download requests stay within the window and the rate limit, and repeat only lost chunks.
 
 import { expect, test } from 'vitest';
-import { CHUNK_BYTES } from '../../../firmware/update/chunk.ts';
+import { CHUNK_BYTES, type Range, WINDOW_BYTES } from '../../../firmware/update/chunk.ts';
 import { Download } from '../../../firmware/update/download.ts';
-import { type Range, WINDOW_BYTES } from '../../../firmware/update/want.ts';
 
 const FAST = { bytesPerSecond: 1e12 };
 const sum = (ranges: readonly Range[]) => ranges.reduce((bytes, range) => bytes + range.bytes, 0);

@@ -2,6 +2,7 @@
 
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { readWant } from '../../../firmware/update/chunk.ts';
 import {
   type Order,
   readOrder,
@@ -11,7 +12,6 @@ import {
 import { readProgress } from '../../../firmware/update/progress.ts';
 import { publicKeyOf } from '../../../firmware/update/signature.ts';
 import { readSums, sizesByHash } from '../../../firmware/update/sums.ts';
-import { readWant } from '../../../firmware/update/want.ts';
 import { KEY, PUBLIC_KEY } from './stage.ts';
 
 const key = publicKeyOf(PUBLIC_KEY);

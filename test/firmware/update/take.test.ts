@@ -11,9 +11,9 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { archOf } from '../../../firmware/update/arch.ts';
 import { BoardInstallation, readResult } from '../../../firmware/update/installation.ts';
 import type { BoardFacts } from '../../../firmware/update/order-policy.ts';
+import { archOf } from '../../../firmware/update/release.ts';
 import { publicKeyOf } from '../../../firmware/update/signature.ts';
 import { takeUpdate } from '../../../firmware/update/take.ts';
 import type { LocalRelease } from '../../../tools/flash/release-source.ts';

@@ -3,7 +3,7 @@
 import { chmodSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { newKeyText, writeNewSecret } from '../../../firmware/settings/key.ts';
-import { sha256 } from '../../../firmware/update/sha256.ts';
+import { sha256 } from '../../../firmware/update/release.ts';
 import { etcFilesOf } from '../../../tools/flash/etc/etc-files.ts';
 import { readCard } from '../../../tools/flash/sd/card.ts';
 import type { CardPackage } from '../../../tools/flash/sd/card-request.ts';

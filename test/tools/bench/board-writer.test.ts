@@ -15,7 +15,7 @@ import { beforeEach, expect, onTestFinished, test } from 'vitest';
 import { readBoardFile } from '../../../firmware/config/board-file.ts';
 import { ConfigError } from '../../../firmware/settings/config-error.ts';
 import { shippedBoardFile } from '../../../firmware/settings/default-boards.ts';
-import { systemFiles } from '../../../firmware/store/files.ts';
+import { systemFiles } from '../../../firmware/store/disk.ts';
 import { StoreError } from '../../../firmware/store/store-error.ts';
 import { writeBoardNumber } from '../../../tools/bench/board-writer.ts';
 import { shippedText } from '../../firmware/config/boards/complaints.ts';

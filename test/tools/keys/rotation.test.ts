@@ -13,7 +13,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { newKeyText, writeNewSecret } from '../../../firmware/settings/key.ts';
 import { formatKeyFile, type KeyFile, parseKeyFile } from '../../../firmware/settings/key-text.ts';
-import { type FileLayer, systemFiles } from '../../../firmware/store/files.ts';
+import { type FileLayer, systemFiles } from '../../../firmware/store/disk.ts';
 import { newestKey, switchedTo } from '../../../src/wire/keyring.ts';
 import {
   type Administrator,

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { type MemberKeys, openMemberKeys } from '../../../firmware/member/member-keys.ts';
 import { loadStartKeys, type StartKeys } from '../../../firmware/member/start-keys.ts';
 import { nodeCrypto, nodeKeyWrap } from '../../../firmware/platform/crypto.ts';
-import type { FileLayer } from '../../../firmware/store/files.ts';
+import type { FileLayer } from '../../../firmware/store/disk.ts';
 import type { Roster } from '../../../src/protocol/index.ts';
 import type { Radio, RadioListener, Timer } from '../../../src/runtime/ports.ts';
 import { FrameCodec } from '../../../src/wire/frame.ts';

@@ -6,7 +6,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { isSshTemplate, loadSwarm, loadZones } from '../../../../firmware/config/index.ts';
-import { hostToDial } from '../../../../firmware/mqtt/local-broker.ts';
+import { hostToDial } from '../../../../firmware/mqtt/tcp.ts';
 import { ExitError } from '../../../../tools/cli/errors.ts';
 import { guardWarnings } from '../../../../tools/doctor/checked-swarm.ts';
 import { etcOf } from '../../../../tools/flash/run/member-etc.ts';

@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import * as z from 'zod';
-import { boardSchemaJson } from '../../../../firmware/config/schema-json.ts';
+import { boardSchemaJson } from '../../../../firmware/config/file-schema.ts';
 import { checkAgainst } from '../../../../firmware/config/shape.ts';
 import { padBoardSchema, robotBoardSchema } from '../../../../hardware/board/schema.ts';
 import { SHIPPED, shippedText } from './complaints.ts';

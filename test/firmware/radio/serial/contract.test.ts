@@ -1,7 +1,7 @@
 /** The three drivers as Radios, over ports and modules in memory. */
 
 import { realTimeline } from '../../../../firmware/platform/timeline.ts';
-import type { SerialConfig } from '../../../../firmware/radio/serial/config.ts';
+import type { SerialConfig } from '../../../../firmware/radio/serial/modules.ts';
 import { openSerialRadio } from '../../../../firmware/radio/serial/open.ts';
 import type { SharedProfile } from '../../../../src/radio/profile.ts';
 import type { Timeline } from '../../../../src/radio/timeline.ts';

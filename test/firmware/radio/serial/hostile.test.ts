@@ -2,7 +2,7 @@
 
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { SerialConfig } from '../../../../firmware/radio/serial/config.ts';
+import type { SerialConfig } from '../../../../firmware/radio/serial/modules.ts';
 import { FakeReyax, FakeXbee } from './fake-commanded.ts';
 import type { FakeModule } from './fake-port.ts';
 import { ascii, FakeEbyte, FakeEther, FakeHc12, FakePlain } from './fake-transparent.ts';

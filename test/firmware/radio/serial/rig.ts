@@ -1,7 +1,7 @@
 /** A serial radio on a port in memory and virtual time, with all that it tells. */
 
 import { onTestFinished } from 'vitest';
-import type { SerialConfig } from '../../../../firmware/radio/serial/config.ts';
+import type { SerialConfig } from '../../../../firmware/radio/serial/modules.ts';
 import { openSerialRadio, type SerialRadio } from '../../../../firmware/radio/serial/open.ts';
 import type { SharedProfile } from '../../../../src/radio/profile.ts';
 import { RADIO_PROFILES } from '../../../../src/radio/profiles.ts';

@@ -1,10 +1,10 @@
 /** HC-12, E22, E32 and SiK radios are set up as their manuals say. */
 
 import { describe, expect, test } from 'vitest';
-import type { TransparentModule } from '../../../../firmware/radio/serial/config.ts';
 import { type E22Settings, e22Registers } from '../../../../firmware/radio/serial/e22.ts';
 import { type E32Settings, e32Parameters } from '../../../../firmware/radio/serial/e32.ts';
 import type { Hc12Settings } from '../../../../firmware/radio/serial/hc12.ts';
+import type { TransparentModule } from '../../../../firmware/radio/serial/modules.ts';
 import type { SikSettings } from '../../../../firmware/radio/serial/sik.ts';
 import { FakeEbyte, FakeHc12, FakeSik } from './fake-transparent.ts';
 import { rigOn } from './rig.ts';

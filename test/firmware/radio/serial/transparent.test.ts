@@ -2,7 +2,7 @@
 
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { SerialConfig } from '../../../../firmware/radio/serial/config.ts';
+import type { SerialConfig } from '../../../../firmware/radio/serial/modules.ts';
 import { Echoes } from '../../../../firmware/radio/serial/transparent.ts';
 import { encodeCobs } from '../../../../src/wire/cobs.ts';
 import { FakeEbyte, FakePlain } from './fake-transparent.ts';

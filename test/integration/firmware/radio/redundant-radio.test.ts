@@ -6,7 +6,7 @@ import { connectAsync } from 'mqtt';
 import { expect, onTestFinished, test } from 'vitest';
 import { loadSwarm } from '../../../../firmware/config/load.ts';
 import { systemPlatform } from '../../../../firmware/member/platform.ts';
-import { publishPacket } from '../../../../firmware/mqtt/publish-packet.ts';
+import { publishPacket } from '../../../../firmware/mqtt/packets.ts';
 import { realTimeline } from '../../../../firmware/platform/timeline.ts';
 import { loadRadio } from '../../../../firmware/radio/open-radio.ts';
 import type { UdpPlatform } from '../../../../firmware/radio/udp/platform.ts';

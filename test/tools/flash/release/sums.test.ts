@@ -2,7 +2,7 @@
 
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { sha256 } from '../../../../firmware/update/sha256.ts';
+import { sha256 } from '../../../../firmware/update/release.ts';
 import { parseSums, releaseId, sumsText } from '../../../../tools/release/sums.ts';
 
 const part = fc.stringMatching(/^[A-Za-z0-9_+@-][A-Za-z0-9._+@-]{0,8}$/);

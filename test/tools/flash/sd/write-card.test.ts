@@ -1,7 +1,7 @@
 import { existsSync, linkSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { sha256 } from '../../../../firmware/update/sha256.ts';
+import { sha256 } from '../../../../firmware/update/release.ts';
 import { readCard } from '../../../../tools/flash/sd/card.ts';
 import type { CardRequest } from '../../../../tools/flash/sd/card-request.ts';
 import { planCard } from '../../../../tools/flash/sd/plan.ts';

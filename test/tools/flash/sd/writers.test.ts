@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { shellWord } from '../../../../firmware/platform/shell-word.ts';
+import { shellWord } from '../../../../firmware/platform/command-line.ts';
 import { readCard } from '../../../../tools/flash/sd/card.ts';
 import { networkConfig, userData } from '../../../../tools/flash/sd/cloud-init.ts';
 import { firstRunScript, keyfileText } from '../../../../tools/flash/sd/first-run.ts';

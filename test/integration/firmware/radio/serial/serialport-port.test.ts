@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { SerialPort } from 'serialport';
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { realTimeline } from '../../../../../firmware/platform/timeline.ts';
-import type { SerialConfig } from '../../../../../firmware/radio/serial/config.ts';
+import type { SerialConfig } from '../../../../../firmware/radio/serial/modules.ts';
 import { openSerialRadio } from '../../../../../firmware/radio/serial/open.ts';
 import type { Port } from '../../../../../firmware/radio/serial/port.ts';
 import { openSerialPort } from '../../../../../firmware/radio/serial/serialport-port.ts';

@@ -9,8 +9,7 @@ import type { SwarmConfig } from '../../../../../firmware/settings/swarm-config.
 import type { Command } from '../../../../../firmware/telemetry/command.ts';
 import { homeAssistantAnnouncer } from '../../../../../firmware/telemetry/home-assistant/announcer.ts';
 import { loadIntegrations } from '../../../../../firmware/telemetry/integrations.ts';
-import { openTelemetry } from '../../../../../firmware/telemetry/open-telemetry.ts';
-import { PublishedNames } from '../../../../../firmware/telemetry/published-names.ts';
+import { openTelemetry, PublishedNames } from '../../../../../firmware/telemetry/open-telemetry.ts';
 import type { Telemetry, TelemetryOptions } from '../../../../../firmware/telemetry/telemetry.ts';
 import { announced } from '../../../../firmware/telemetry/home-assistant/announced.ts';
 import { discoverySchema } from '../../../../firmware/telemetry/home-assistant/schema.ts';

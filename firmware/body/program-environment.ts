@@ -1,11 +1,36 @@
-/** Keeps swarm keys out of the environment of a user's program: a key can speak for any member. */
+/** What a user's program is given: the folders in which it may write, and no swarm key. */
 
+import { mkdirSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import type { ProgramConnection } from '../../hardware/program/link.ts';
 import { ConfigError } from '../settings/config-error.ts';
 import { valueAt } from '../settings/path.ts';
 import type { SwarmConfig } from '../settings/swarm-config.ts';
 
-/** The connection, with every variable hidden that the swarm names as `key.env`. */
+export function programFolders(
+  config: Pick<SwarmConfig, 'state'>,
+  id: string,
+): { readonly id: string; readonly dataFolder: string; readonly mirrorFolder: string } {
+  const mirrorFolder = resolve(config.state, 'work', id);
+  return { id, dataFolder: dataFolder(config, id), mirrorFolder };
+}
+
+/** Creates the folder if possible. On a board, the member's unit has set `ROOST_DATA`. */
+export function dataFolder(
+  { state }: Pick<SwarmConfig, 'state'>,
+  id: string,
+  env: NodeJS.ProcessEnv = process.env,
+): string {
+  const folder = env.ROOST_DATA ? resolve(env.ROOST_DATA) : join(state, 'data', id);
+  try {
+    mkdirSync(folder, { recursive: true, mode: 0o700 });
+  } catch {
+    // A program that writes nothing must still start, and any other reports the error itself.
+  }
+  return folder;
+}
+
+/** Hides every variable that the swarm names as `key.env`, because a key can speak for any member. */
 export async function withKeysHidden(
   connection: ProgramConnection,
   { key, file }: Pick<SwarmConfig, 'key' | 'file'>,

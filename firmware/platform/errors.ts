@@ -1,3 +1,5 @@
+/** Errors that a command prints without a stack trace. */
+
 /** An error whose message is written for the user: what failed, where, and how to fix it. */
 export class UserError extends Error {
   override readonly name = 'UserError';
@@ -8,4 +10,9 @@ export class UserError extends Error {
     super(message);
     this.about = about;
   }
+}
+
+/** This machine cannot drive the board, whatever is plugged in. The message is for the user. */
+export class BoardError extends Error {
+  override readonly name = 'BoardError';
 }
