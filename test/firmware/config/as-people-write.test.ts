@@ -13,18 +13,12 @@ import { readYaml } from '../../../firmware/settings/read-yaml.ts';
 import { inCodePage, SAVED_AS } from '../../support/saved-as.ts';
 import { complaints, withLines } from './complaint.ts';
 
-const { about, aboutSet, complaint, folder } = complaints();
-
-const file = join(folder, 'swarm.yaml');
-const load = (content: string | Uint8Array) => {
-  writeFileSync(file, content);
-  return loadSwarm(file, { env: {} });
-};
+const { about, aboutSet, complaint, loadText, refusal, folder, file } = complaints();
 
 describe('file encodings', () => {
   test.each(Object.entries(SAVED_AS))('%s', (_name, saved) => {
     const text = withLines({ x: 'state: ./süd' });
-    expect(load(saved(text))).toEqual(load(text));
+    expect(loadText(saved(text))).toEqual(loadText(text));
   });
 
   test('a value in a legacy code page gets a warning, because characters are lost', () => {
@@ -50,7 +44,7 @@ describe('one cause is one message', () => {
     ['a printed dash', text.replace('- { id: p1', '– { id: p1')],
     ['a wide colon', text.replace('zone: ', 'zone：')],
   ])('%s', (_what, given) => {
-    expect(complaint(given)).toMatch(/^\n.*\n$/);
+    expect(complaint(given)).toMatch(/^swarm\.yaml.*$/);
     expect(complaint(given)).toMatchSnapshot();
   });
 
@@ -72,21 +66,17 @@ describe('values are kept as they are typed, or told', () => {
     ['telemetry: { mqtt: mqtt://h, homeAssistant: no }'],
     ['telemetry: { mqtt: mqtt://h, vda5050: none }'],
   ])('%s', (line) => {
-    expect(about(line)).toMatch(/^\n.*\n$/);
+    expect(about(line)).toMatch(/^swarm\.yaml.*$/);
     expect(about(line)).toMatchSnapshot();
   });
 
   test('a misread --set value is reported with a fix', () => {
-    expect(aboutSet('zone=0012')).toMatchInlineSnapshot(`
-      "
-      --set zone=0012: zone must be a string, but is the number 12; put the value in quotes: zone: "0012"
-      "
-    `);
-    expect(aboutSet('zone=*a')).toMatchInlineSnapshot(`
-      "
-      --set zone=*a: cannot load the YAML: Unresolved alias (the anchor must be set before the alias): a; replace the anchors (&) and aliases (*) with plain values
-      "
-    `);
+    expect(aboutSet('zone=0012')).toMatchInlineSnapshot(
+      `"--set zone=0012: zone must be a string, but is the number 12; put the value in quotes: zone: "0012""`,
+    );
+    expect(aboutSet('zone=*a')).toMatchInlineSnapshot(
+      `"--set zone=*a: cannot load the YAML: Unresolved alias (the anchor must be set before the alias): a; replace the anchors (&) and aliases (*) with plain values"`,
+    );
   });
 
   test('zone names that look like numbers or booleans stay strings', () => {
@@ -106,7 +96,7 @@ describe('values are kept as they are typed, or told', () => {
       robots: `robots:\n  - &r { id: r1, board: &b { virtual: { speed: 2 } } }\n${robots}`,
     });
     expect(
-      [...load(text).boards.values()].filter((board) => 'speed' in board && board.speed === 2),
+      [...loadText(text).boards.values()].filter((board) => 'speed' in board && board.speed === 2),
     ).toHaveLength(63);
   });
 
@@ -182,15 +172,6 @@ describe('secrets', () => {
   };
   const credentials = (path: string) =>
     brokerCredentials({ broker: { user: null, passwordFile: path, caFile: null } }, 'r1', {});
-  const refusal = (run: () => unknown) => {
-    try {
-      run();
-    } catch (error) {
-      return (error as Error).message.replaceAll(`${folder}/`, '');
-    }
-    return 'nothing';
-  };
-
   test.each(Object.entries(SAVED_AS))('a key and a password load: %s', (_name, saved) => {
     const key = { file: secret('a.key', saved(`${KEY}\n`)) };
     expect(Buffer.from(loadKey({ key })).toString('hex')).toBe(KEY);
@@ -214,7 +195,7 @@ describe('secrets', () => {
   test.each([`key: ${KEY}`, `key: { env: ${KEY} }`, `key: { file: ${KEY} }`, `zone: ${KEY}`])(
     'a key pasted into another setting is not shown: %s',
     (line) => {
-      expect(about(line)).toMatch(/^\nswarm\.yaml:/);
+      expect(about(line)).toMatch(/^swarm\.yaml:/);
       expect(about(line)).not.toContain(KEY.slice(0, 16));
       expect(aboutSet(line.replace(': ', '='))).not.toContain(KEY.slice(0, 16));
     },

@@ -3,11 +3,10 @@
 import { chmodSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { loadSwarm } from '../../../firmware/config/load.ts';
 import { brokerCredentials, memberCredentials } from '../../../firmware/mqtt/broker-access.ts';
-import { complaints, withLines } from './complaint.ts';
+import { complaints } from './complaint.ts';
 
-const { complaint, folder } = complaints();
+const { about, errorOf, load, refusal, folder } = complaints();
 
 const OWN = 'broker: { user: "%id", passwordFile: ./broker/%id.password, caFile: ./broker/ca.crt }';
 const SECURE = 'radio: { mqtt: "mqtts://hub" }';
@@ -15,25 +14,10 @@ const ca = join(folder, 'broker', 'ca.crt');
 
 mkdirSync(join(folder, 'broker'));
 
-function load(lines: Record<string, string>) {
-  const file = join(folder, 'swarm.yaml');
-  writeFileSync(file, withLines(lines));
-  return loadSwarm(file, { env: {} });
-}
-
 function writePassword(name: string, text: string, mode = 0o600) {
   const path = join(folder, 'broker', name);
   writeFileSync(path, text);
   chmodSync(path, mode);
-}
-
-function refusal(run: () => unknown): string {
-  try {
-    run();
-  } catch (error) {
-    return (error as Error).message.replaceAll(`${folder}/`, '');
-  }
-  return 'nothing';
 }
 
 describe('credentials', () => {
@@ -108,51 +92,26 @@ describe('credentials', () => {
 
 describe('contradictions', () => {
   test('a user in both the URL and the broker settings is rejected', () => {
-    const reported = complaint(
-      withLines({
-        radio: 'radio: { mqtt: "mqtts://me:secret@hub" }',
-        x: `telemetry: { mqtt: mqtts://hub }\n${OWN}`,
-      }),
+    const reported = errorOf({
+      radio: 'radio: { mqtt: "mqtts://me:secret@hub" }',
+      x: `telemetry: { mqtt: mqtts://hub }\n${OWN}`,
+    });
+    expect(reported).toMatchInlineSnapshot(
+      `"swarm.yaml:4:16: credentials are set both in the URL and in broker.user; remove USER:PASSWORD@ from the URL, or remove broker.user and broker.passwordFile"`,
     );
-    expect(reported).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:4:16: credentials are set both in the URL and in broker.user; remove USER:PASSWORD@ from the URL, or remove broker.user and broker.passwordFile
-      "
-    `);
     expect(reported).not.toContain('secret');
   });
 
   test('a user in the URL with a separate caFile is accepted', () => {
     const lines = { radio: 'radio: { mqtt: "mqtts://me:x@hub" }', x: 'broker: { caFile: ca.crt }' };
-    expect(complaint(withLines(lines))).toBe('nothing');
+    expect(errorOf(lines)).toBe('nothing');
   });
 
-  test('per-member passwords for one shared user are rejected', () => {
-    const x = 'broker: { user: robot, passwordFile: ./%id.password }';
-    expect(complaint(withLines({ x }))).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:10:17: all members log in as 'robot', but each has a separate password file; add %id to broker.user, or remove it from broker.passwordFile
-      "
-    `);
-  });
-
-  test('a caFile without TLS is rejected', () => {
-    expect(complaint(withLines({ x: 'broker: { caFile: ca.crt }' }))).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:10:19: broker.caFile is set, but the connection to mqtt://localhost:1883 does not use TLS; use an mqtts:// or wss:// URL, or remove caFile
-      "
-    `);
-  });
-
-  test('unknown or invalid broker settings are rejected', () => {
-    const x = 'broker: { usr: a, passwordFile: 3, caFile: "" }';
-    expect(complaint(withLines({ x }))).toMatchInlineSnapshot(`
-      "
-      swarm.yaml has 3 problems
-        swarm.yaml:10:11: unknown setting 'usr' in broker; did you mean 'user'?
-        swarm.yaml:10:33: broker.passwordFile must be a string, but is the number 3; for example, use passwordFile: "./broker/%id.password"
-        swarm.yaml:10:44: broker.caFile must not be empty; for example, use caFile: ./broker/ca.crt
-      "
-    `);
+  test.each<[string, string]>([
+    ['a password for each member of one user', '{ user: robot, passwordFile: ./%id.password }'],
+    ['a caFile without TLS', '{ caFile: ca.crt }'],
+    ['an unknown or invalid setting', '{ usr: a, passwordFile: 3, caFile: "" }'],
+  ])('%s is refused', (_, broker) => {
+    expect(about(`broker: ${broker}`)).toMatchSnapshot();
   });
 });

@@ -1,27 +1,20 @@
 /** Top-ups, the schedule, and a robot's own levels and pads: how they resolve, errors and warnings. */
 
 import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { compileSwarm } from '../../../firmware/config/compile.ts';
 import { compiledPath, readCompiled } from '../../../firmware/config/compiled.ts';
-import { loadSwarm } from '../../../firmware/config/load.ts';
 import { ConfigError } from '../../../firmware/settings/config-error.ts';
 import { robotCharging } from '../../../firmware/settings/defaults.ts';
-import type { SwarmConfig } from '../../../firmware/settings/swarm-config.ts';
 import { SEED } from '../../support/seed.ts';
-import { complaints, withLines } from './complaint.ts';
+import { complaints, type Lines } from './complaint.ts';
 
-const { folder, complaint, aboutSet } = complaints();
-const file = join(folder, 'levels.yaml');
+const { aboutSet, errorOf, load: loadLines, folder, file } = complaints();
 const TWO_PADS = 'pads: [{ id: p1, board: virtual }, { id: p2, board: virtual }]';
 const NIGHT = 'from: 22:00, to: 4:00';
 
-function load(lines: Record<string, string>, set: string[] = [], zone?: string): SwarmConfig {
-  writeFileSync(file, withLines({ pads: TWO_PADS, ...lines }));
-  return loadSwarm(file, { set, env: {}, zone });
-}
+const load = (lines: Lines, set: string[] = []) => loadLines({ pads: TWO_PADS, ...lines }, set);
 
 const MIXED = {
   robots: `robots:
@@ -68,8 +61,8 @@ test('pads are those of the zone, and a zone has its own schedule', () => {
       'robots: [{ id: "%zone-r1", board: { program: [./drive] }, pads: ["%zone-p2"] }, { id: "%zone-r2", board: { program: [./drive] } }]',
     pads: 'pads: [{ ids: "%zone-p1..2", board: virtual }]',
   };
-  expect(load(lines, [], 'east').charging.schedule).toBeUndefined();
-  const west = load(lines, [], 'west');
+  expect(load(lines, ['zone=east']).charging.schedule).toBeUndefined();
+  const west = load(lines, ['zone=west']);
   expect(west.charging.schedule).toHaveLength(1);
   expect(robotCharging(west, 'west-r1').pads).toEqual([1]);
 });
@@ -134,20 +127,20 @@ test.each([
 });
 
 test.each([
-  ['Monday', 'use mon\n'],
-  ['tues', 'use tue\n'],
-  ['fri-mon', 'use fri, sat, sun, mon\n'],
-  ['weekends', 'use sat, sun\n'],
+  ['Monday', /use mon$/],
+  ['tues', /use tue$/],
+  ['fri-mon', /use fri, sat, sun, mon$/],
+  ['weekends', /use sat, sun$/],
   ['holidays', 'use one of: mon,'],
 ])('the error about the day %s suggests %s', (day, hint) => {
-  expect(aboutSet(window(`${NIGHT}, days: [${day}], chargeTo: 100`))).toContain(hint);
+  expect(aboutSet(window(`${NIGHT}, days: [${day}], chargeTo: 100`))).toMatch(hint);
 });
 
 test('a mistake in a range or in the shared levels is reported once, at its line', () => {
   const robots = 'robots:\n  - { ids: r1..9, board: virtual, charging: { requestBelow: 95 } }';
-  expect(complaint(withLines({ robots }))).toMatchSnapshot();
+  expect(errorOf({ robots })).toMatchSnapshot();
   const charging = `charging: { criticalBelow: 96, schedule: [{ ${NIGHT}, chargeTo: 99 }] }`;
-  expect(complaint(withLines({ robots, charging }))).toMatchSnapshot();
+  expect(errorOf({ robots, charging })).toMatchSnapshot();
 });
 
 test.each([
@@ -197,11 +190,9 @@ test('any value is accepted or refused with a ConfigError', async () => {
 test('emptyAt can differ per robot, and must be below requestBelow', () => {
   const config = load({}, ['charging.emptyAt=5', 'robots.r2.charging.emptyAt=12']);
   expect(['r1', 'r2'].map((id) => robotCharging(config, id).emptyAt)).toEqual([5, 12]);
-  expect(aboutSet('charging.emptyAt=35')).toMatchInlineSnapshot(`
-    "
-    --set charging.emptyAt=35: emptyAt (35) must be less than requestBelow (35); raise requestBelow, or a robot would switch itself off before it requests a pad
-    "
-  `);
+  expect(aboutSet('charging.emptyAt=35')).toMatchInlineSnapshot(
+    `"--set charging.emptyAt=35: emptyAt (35) must be less than requestBelow (35); raise requestBelow, or a robot would switch itself off before it requests a pad"`,
+  );
 });
 
 test.each([

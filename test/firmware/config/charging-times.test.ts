@@ -1,22 +1,17 @@
 /** `charging.approachMs` and `charging.settleMs`: their defaults, errors and warnings. */
 
-import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { compileSwarm } from '../../../firmware/config/compile.ts';
-import { loadSwarm } from '../../../firmware/config/load.ts';
 import { robotCharging } from '../../../firmware/settings/defaults.ts';
 import type { SwarmConfig } from '../../../firmware/settings/swarm-config.ts';
-import { complaints, withLines } from './complaint.ts';
+import { complaints } from './complaint.ts';
 
-const { folder, aboutSet } = complaints();
-const file = join(folder, 'times.yaml');
+const { aboutSet, load: loadLines, file } = complaints();
 const FAST = '{ virtual: { speed: 600 } }';
 
 function load(boards: readonly string[], ...set: string[]): SwarmConfig {
   const robots = boards.map((board, index) => `{ id: r${index + 1}, board: ${board} }`);
-  writeFileSync(file, withLines({ robots: `robots: [${robots.join(', ')}]` }));
-  return loadSwarm(file, { set, env: {} });
+  return loadLines({ robots: `robots: [${robots.join(', ')}]` }, set);
 }
 
 test.each<[string, string[], (number | undefined)[]]>([

@@ -1,4 +1,4 @@
-/** What is said of a swarm file with some lines in place of good ones. */
+/** Loads a swarm file with some lines in place of good ones, or returns the error about it. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
@@ -6,7 +6,9 @@ import { loadSwarm } from '../../../firmware/config/load.ts';
 import { ConfigError } from '../../../firmware/settings/config-error.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 
-const LINES: Readonly<Record<string, string>> = {
+export type Lines = Readonly<Record<string, string>>;
+
+const LINES: Lines = {
   swarm: 'swarm: orchard',
   zone: 'zone: east',
   key: 'key: { file: ./swarm.key }',
@@ -17,38 +19,45 @@ const LINES: Readonly<Record<string, string>> = {
 };
 
 /** A good file with some lines in place of its own. */
-export function withLines(changes: Readonly<Record<string, string>>): string {
+export function withLines(changes: Lines): string {
   return `${Object.values({ ...LINES, ...changes }).join('\n')}\n`;
 }
 
-/** Call it where tests are described. */
-export function complaints() {
+/** The message of the ConfigError that `act` throws, with paths relative to `folder`, or `nothing`. */
+export function refusalOf(act: () => unknown, folder?: string): string {
+  try {
+    act();
+  } catch (error) {
+    expect(error).toBeInstanceOf(ConfigError);
+    const { message } = error as Error;
+    return folder === undefined ? message : message.replaceAll(`${folder}/`, '');
+  }
+  return 'nothing';
+}
+
+/** Each case, followed by what is reported about it. */
+export function transcript(cases: readonly string[], report: (one: string) => string): string {
+  return `\n${cases.map((one) => `${one}\n${report(one)}\n`).join('')}`;
+}
+
+/** Call it where tests are described. `usual` replaces lines in every file of `load` and `errorOf`. */
+export function complaints(usual: Lines = {}) {
   const folder = scratchFolder();
-
-  function complaintAbout(file: string, set: string[] = []): string {
-    try {
-      loadSwarm(file, { set, env: {} });
-    } catch (error) {
-      expect(error).toBeInstanceOf(ConfigError);
-      return `\n${(error as Error).message.replaceAll(`${folder}/`, '')}\n`;
-    }
-    return 'nothing';
-  }
-
-  /** The text of the error about a file with these words. */
-  function complaint(text: string, set: string[] = []): string {
-    const file = join(folder, 'swarm.yaml');
+  const file = join(folder, 'swarm.yaml');
+  const refusal = (act: () => unknown): string => refusalOf(act, folder);
+  const loadText = (text: string | Uint8Array, set: string[] = []) => {
     writeFileSync(file, text);
-    return complaintAbout(file, set);
-  }
-
+    return loadSwarm(file, { set, env: {} });
+  };
+  const load = (lines: Lines = {}, set: string[] = []) =>
+    loadText(withLines({ ...usual, ...lines }), set);
+  const errorOf = (lines: Lines, set: string[] = []): string => refusal(() => load(lines, set));
   return {
-    folder,
-    complaint,
-    complaintAbout,
-    /** With one line of a good file replaced. */
-    about: (line: string, set: string[] = []) =>
-      complaint(withLines({ [line.split(':')[0]!]: line }), set),
-    aboutSet: (...set: string[]) => complaint(withLines({}), set),
+    ...{ folder, file, refusal, loadText, load, errorOf },
+    /** The error about a file with this text. */
+    complaint: (text: string, set: string[] = []) => refusal(() => loadText(text, set)),
+    /** With one line of a good file replaced or added. */
+    about: (line: string, set: string[] = []) => errorOf({ [line.split(':')[0]!]: line }, set),
+    aboutSet: (...set: string[]) => errorOf({}, set),
   };
 }

@@ -9,8 +9,7 @@ import { isPrintable } from '../../../src/common/plain-text.ts';
 import { anyCharacter } from '../../support/any-character.ts';
 import { complaints, withLines } from './complaint.ts';
 
-const { about, complaint, folder } = complaints();
-const file = join(folder, 'swarm.yaml');
+const { about, complaint, folder, file } = complaints();
 const entry = (id: string, name?: unknown) => ({ id, name, board: 'virtual' });
 const named = (...names: unknown[]) =>
   about(`robots: ${JSON.stringify(names.map((name, at) => entry(`r${at + 1}`, name)))}`);

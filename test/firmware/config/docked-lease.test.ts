@@ -1,18 +1,13 @@
 /** `timing.dockedLeaseMs`: its default, its scaling, and its error. */
 
-import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { loadSwarm } from '../../../firmware/config/load.ts';
-import { complaints, withLines } from './complaint.ts';
+import { complaints } from './complaint.ts';
 
-const { folder, about, aboutSet } = complaints();
+const { about, aboutSet, load } = complaints();
 
 function leases(boards: readonly string[], set: string[] = []) {
-  const file = join(folder, 'leases.yaml');
   const robots = boards.map((board, index) => `{ id: r${index + 1}, board: ${board} }`);
-  writeFileSync(file, withLines({ robots: `robots: [${robots.join(', ')}]` }));
-  const { leaseMs, dockedLeaseMs } = loadSwarm(file, { set, env: {} }).timing;
+  const { leaseMs, dockedLeaseMs } = load({ robots: `robots: [${robots.join(', ')}]` }, set).timing;
   return [leaseMs, dockedLeaseMs];
 }
 
@@ -37,21 +32,17 @@ test.each<[string, string[], string[], number[]]>([
 });
 
 test('a docked lease below the ordinary one is an error with its location and fix', () => {
-  expect(about('timing: { leaseMs: 5000, dockedLeaseMs: 180 }')).toMatchInlineSnapshot(`
-    "
-    swarm.yaml:10:41: dockedLeaseMs (180) must not be less than leaseMs (5000); set dockedLeaseMs to at least 5000, or remove it to use the default
-    "
-  `);
+  expect(about('timing: { leaseMs: 5000, dockedLeaseMs: 180 }')).toMatchInlineSnapshot(
+    `"swarm.yaml:10:41: dockedLeaseMs (180) must not be less than leaseMs (5000); set dockedLeaseMs to at least 5000, or remove it to use the default"`,
+  );
 });
 
 test('the docked lease is checked against the lease derived from the default leaveMs', () => {
   expect(
     aboutSet('robots.r1.board={ program: [./drive] }', 'timing.dockedLeaseMs=10000'),
-  ).toMatchInlineSnapshot(`
-    "
-    --set timing.dockedLeaseMs=10000: dockedLeaseMs (10000) must not be less than leaseMs (30000); set dockedLeaseMs to at least 30000, or remove it to use the default
-    "
-  `);
+  ).toMatchInlineSnapshot(
+    `"--set timing.dockedLeaseMs=10000: dockedLeaseMs (10000) must not be less than leaseMs (30000); set dockedLeaseMs to at least 30000, or remove it to use the default"`,
+  );
 });
 
 test.each(['2500.5', '5000000000'])('%s does not fit into a frame, and is an error', (value) => {

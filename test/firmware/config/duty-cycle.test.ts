@@ -3,22 +3,15 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { loadSwarm } from '../../../firmware/config/load.ts';
 import { radioCapacity, radioWarnings } from '../../../firmware/radio/index.ts';
 import { roostHere } from '../../bin/roost-here.ts';
-import { complaints, withLines } from './complaint.ts';
+import { complaints } from './complaint.ts';
 
-const { folder } = complaints();
-const file = join(folder, 'swarm.yaml');
+const { load, folder, file } = complaints();
 
 const serial = (module: string, settings: string) =>
   `{ serial: { driver: transparent, module: ${module}, path: p, ${settings} } }`;
 const AT_ONE_PERCENT = `radio: ${serial('e22', 'dutyPercent: 1')}`;
-
-function load(lines: Readonly<Record<string, string>>) {
-  writeFileSync(file, withLines(lines));
-  return loadSwarm(file, { env: {} });
-}
 
 test.each([
   ['e22', 'dutyPercent: 100', 7620],

@@ -1,31 +1,23 @@
 /** Pads with `guard: hub` in the swarm file. */
 
-import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { Ajv } from 'ajv';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { schemaJson } from '../../../firmware/config/file-schema.ts';
-import { loadSwarm, numberingOf, sshAddressOf } from '../../../firmware/config/index.ts';
+import { numberingOf, sshAddressOf } from '../../../firmware/config/index.ts';
 import { guardWarnings } from '../../../tools/doctor/checked-swarm.ts';
 import { complaints, withLines } from './complaint.ts';
 
-const { complaint, folder } = complaints();
+const { errorOf, load } = complaints();
 const HUB = { hub: 'hub: p1', ssh: 'ssh: pi@%id.local' };
 const PADS = { pads: 'pads: [{ id: p1, guard: hub }, { id: p2, guard: hub }]' };
-
-function loaded(lines: Record<string, string>) {
-  const file = join(folder, 'good.yaml');
-  writeFileSync(file, withLines(lines));
-  return loadSwarm(file, { env: {} });
-}
 
 test.each([
   ['{ id: p2, guard: hub }', [['p2', 'p1']]],
   ['{ id: p2, guard: hub, ssh: pi@shed }', undefined],
   ['{ id: p2, board: virtual }', undefined],
 ])('beside the hub p1, the pad %s gives the hosted pads %j', (line, hostedPads) => {
-  const config = loaded({ ...HUB, pads: `pads: [{ id: p1, guard: hub }, ${line}]` });
+  const config = load({ ...HUB, pads: `pads: [{ id: p1, guard: hub }, ${line}]` });
   expect([config.hostedPads, config.boards.get('p2')?.kind]).toEqual([hostedPads, 'virtual']);
 });
 
@@ -38,7 +30,7 @@ test('an editor requires the board of a pad unless it has guard: hub', () => {
 });
 
 test('the stored numbering has a guard that earlier releases can read', () => {
-  expect(numberingOf(loaded(PADS).roster).at(-1)).toEqual({
+  expect(numberingOf(load(PADS).roster).at(-1)).toEqual({
     id: 'p2',
     kind: 'pad',
     guard: 'controller',
@@ -65,14 +57,14 @@ test.each([
     /zone with corridors/,
   ],
 ])('with %s, a pad gets guard: controller instead of hub, and a warning', (_what, lines, why) => {
-  const { roster, warnings } = loaded(lines);
+  const { roster, warnings } = load(lines);
   expect(roster.pads[0]!.guard).toBe('controller');
   expect(warnings).toContainEqual(expect.stringMatching(why));
 });
 
 test('a wired pad with guard: hub does not move to the hub', () => {
   const wired = '{ id: p2, guard: hub, board: { plug: shelly, topic: barn } }';
-  const config = loaded({ ...HUB, pads: `pads: [{ id: p1, guard: hub }, ${wired}]` });
+  const config = load({ ...HUB, pads: `pads: [{ id: p1, guard: hub }, ${wired}]` });
   expect(sshAddressOf(config, 'p2')).toBe('pi@p2.local');
 });
 
@@ -81,7 +73,7 @@ test('guard: hub is rejected for a corridor', () => {
     pads: 'pads: [{ id: p1, board: virtual, through: [way] }]',
     corridors: 'corridors: [{ id: way, guard: hub }]',
   };
-  expect(complaint(withLines(lines))).toMatch(/controller.*robots/);
+  expect(errorOf(lines)).toMatch(/controller.*robots/);
 });
 
 test.each([
@@ -91,7 +83,7 @@ test.each([
 ])(
   'with the radio %s, there are %i warnings that the hub takes the link with it',
   (radio, count) => {
-    const config = loaded({
+    const config = load({
       ...HUB,
       ...PADS,
       radio: `radio: ${radio}`,

@@ -1,11 +1,10 @@
 import { chmodSync, mkdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { ConfigError } from '../../../firmware/settings/config-error.ts';
 import { loadKey, newKeyText, writeNewKey } from '../../../firmware/settings/key.ts';
-import { scratchFolder } from '../../support/scratch.ts';
+import { complaints } from './complaint.ts';
 
-const folder = scratchFolder();
+const { refusal, folder } = complaints();
 const path = join(folder, 'swarm.key');
 const KEY = Uint8Array.from({ length: 32 }, (_, index) => index * 7);
 const HEX = Buffer.from(KEY).toString('hex');
@@ -14,16 +13,6 @@ function keyFile(content: string | Uint8Array, mode = 0o600): { key: { file: str
   writeFileSync(path, content);
   chmodSync(path, mode);
   return { key: { file: path } };
-}
-
-function complaint(load: () => unknown): string {
-  try {
-    load();
-  } catch (error) {
-    expect(error).toBeInstanceOf(ConfigError);
-    return `\n${(error as Error).message.replaceAll(`${folder}/`, '')}\n`;
-  }
-  return 'nothing';
 }
 
 describe('a key in a file', () => {
@@ -47,7 +36,7 @@ describe('a key in a file', () => {
   });
 
   test.each([0o640, 0o604, 0o644, 0o666, 0o620, 0o601])('mode %o is refused', (mode) => {
-    expect(complaint(() => loadKey(keyFile(HEX, mode)))).toMatchSnapshot();
+    expect(refusal(() => loadKey(keyFile(HEX, mode)))).toMatchSnapshot();
   });
 
   test('mode 0400 is accepted, and the mode of a symlink is ignored', () => {
@@ -60,54 +49,30 @@ describe('a key in a file', () => {
 
   test('a missing file is an error', () => {
     const key = { file: join(folder, 'none.key') };
-    expect(complaint(() => loadKey({ key }))).toMatchInlineSnapshot(`
-      "
-      none.key: key not found; copy it from another member, or for a new swarm run: roost keygen none.key
-      "
-    `);
+    expect(refusal(() => loadKey({ key }))).toMatchInlineSnapshot(
+      `"none.key: key not found; copy it from another member, or for a new swarm run: roost keygen none.key"`,
+    );
   });
 
   test('a directory is an error', () => {
     const file = join(folder, 'folder.key');
     mkdirSync(file, { mode: 0o700 });
-    expect(complaint(() => loadKey({ key: { file } }))).toMatchInlineSnapshot(`
-      "
-      folder.key: expected a file, but found a directory; set key.file to the path of the key file
-      "
-    `);
+    expect(refusal(() => loadKey({ key: { file } }))).toMatchInlineSnapshot(
+      `"folder.key: expected a file, but found a directory; set key.file to the path of the key file"`,
+    );
   });
 
-  test('an empty file is an error', () => {
-    expect(complaint(() => loadKey(keyFile('')))).toMatchInlineSnapshot(`
-      "
-      swarm.key: the file is empty; copy the file from another member again, or for a new swarm delete it and run: roost keygen swarm.key
-      "
-    `);
-  });
-
-  test('too short, too long, or cut in half', () => {
-    expect(complaint(() => loadKey(keyFile(`${HEX.slice(2)}\n`)))).toMatchInlineSnapshot(`
-      "
-      swarm.key: not a valid key (63 bytes, expected 64 hex digits); copy the file from another member again, or for a new swarm delete it and run: roost keygen swarm.key
-      "
-    `);
-    const invalid = [`${HEX}00`, KEY.slice(1), Buffer.concat([KEY, KEY]), HEX.slice(32)];
-    for (const content of invalid) {
-      expect(complaint(() => loadKey(keyFile(content)))).toMatchSnapshot();
-    }
-  });
-
-  test('a key of identical bytes, as from an erased card, is rejected', () => {
-    expect(complaint(() => loadKey(keyFile(new Uint8Array(32))))).toMatchInlineSnapshot(`
-      "
-      swarm.key: invalid key: all of its bytes are the same; generate a key with roost keygen
-      "
-    `);
-    expect(complaint(() => loadKey(keyFile('f'.repeat(64))))).toMatchInlineSnapshot(`
-      "
-      swarm.key: invalid key: all of its bytes are the same; generate a key with roost keygen
-      "
-    `);
+  test.each<[string, string | Uint8Array]>([
+    ['nothing', ''],
+    ['two digits too few', `${HEX.slice(2)}\n`],
+    ['two digits too many', `${HEX}00`],
+    ['a byte too few', KEY.slice(1)],
+    ['the key twice', Buffer.concat([KEY, KEY])],
+    ['half of the digits', HEX.slice(32)],
+    ['only zeros, as from an erased card', new Uint8Array(32)],
+    ['only ones', 'f'.repeat(64)],
+  ])('that has %s is refused', (_, content) => {
+    expect(refusal(() => loadKey(keyFile(content)))).toMatchSnapshot();
   });
 });
 
@@ -123,22 +88,12 @@ describe('a key in the environment', () => {
     expect(loadKey(config, { ROOST_KEY: text })).toEqual(KEY);
   });
 
-  test('a missing or invalid key is an error that does not show the value', () => {
-    expect(complaint(() => loadKey(config, {}))).toMatchInlineSnapshot(`
-      "
-      environment variable ROOST_KEY: no key is set; set it to the swarm key, or for a new swarm run: export ROOST_KEY=$(roost keygen -)
-      "
-    `);
-    expect(complaint(() => loadKey(config, { ROOST_KEY: 'hunter2' }))).toMatchInlineSnapshot(`
-      "
-      environment variable ROOST_KEY: not a valid key (7 characters); use 32 bytes in base64 or as 64 hex digits, which is what "roost keygen -" prints
-      "
-    `);
-    expect(complaint(() => loadKey(config, { ROOST_KEY: HEX.slice(1) }))).toMatchInlineSnapshot(`
-      "
-      environment variable ROOST_KEY: not a valid key (63 characters); use 32 bytes in base64 or as 64 hex digits, which is what "roost keygen -" prints
-      "
-    `);
+  test.each<[string, string | undefined]>([
+    ['missing', undefined],
+    ['a password', 'hunter2'],
+    ['truncated', HEX.slice(1)],
+  ])('the error about one that is %s does not show the value', (_, text) => {
+    expect(refusal(() => loadKey(config, { ROOST_KEY: text }))).toMatchSnapshot();
   });
 });
 

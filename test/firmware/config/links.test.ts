@@ -4,11 +4,10 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { schemaJson } from '../../../firmware/config/file-schema.ts';
-import { loadSwarm, loadZones } from '../../../firmware/config/load.ts';
-import { complaints, withLines } from './complaint.ts';
+import { loadZones } from '../../../firmware/config/load.ts';
+import { complaints, type Lines, withLines } from './complaint.ts';
 
-const { complaint, folder } = complaints();
-const file = join(folder, 'links.yaml');
+const { errorOf, load, folder, file } = complaints();
 
 const A = '{ mqtt: "mqtt://a.invalid" }';
 const B = '{ mqtt: "mqtt://b.invalid" }';
@@ -16,17 +15,9 @@ const UDP = '{ udp: "%id.invalid:7440" }';
 const SERIAL = '{ serial: { driver: reyax, path: ./ports/%id } }';
 const PLUG = 'pads: [{ id: p1, board: { plug: tasmota, topic: one } }]';
 
-type Lines = Readonly<Record<string, string>>;
-
 const list = (...links: string[]): Lines => ({
   radio: ['radio:', ...links.map((link) => `  - ${link}`)].join('\n'),
 });
-const errorOf = (lines: Lines, ...set: string[]) => complaint(withLines(lines), set);
-
-function load(lines: Lines, ...set: string[]) {
-  writeFileSync(file, withLines(lines));
-  return loadSwarm(file, { env: {}, set });
-}
 
 describe('a list of links', () => {
   test.each([A, UDP, SERIAL])('with only %s means the same as the plain form', (link) => {
@@ -93,25 +84,25 @@ describe('a list of links', () => {
 describe('--set', () => {
   test('selects a link by its transport or by its index', () => {
     const url = 'mqtt://c.invalid';
-    const { links } = load(list(SERIAL, A), `radio.mqtt=${url}`, 'radio.serial.path=/dev/x');
+    const { links } = load(list(SERIAL, A), [`radio.mqtt=${url}`, 'radio.serial.path=/dev/x']);
     expect(links).toMatchObject([{ serial: { path: '/dev/x' } }, { mqtt: url }]);
-    expect(load(list(A, B), `radio.1.mqtt=${url}`).links[1]).toEqual({ mqtt: url });
+    expect(load(list(A, B), [`radio.1.mqtt=${url}`]).links[1]).toEqual({ mqtt: url });
   });
 
   test('takes an IPv6 address without quotes', () => {
     const udp = { r1: '[::1]:7441', r2: '[::1]:7442', p1: '[::1]:7443' };
-    const { links } = load(list(A, JSON.stringify({ udp })), 'radio.udp.r1=[::1]:9000');
+    const { links } = load(list(A, JSON.stringify({ udp })), ['radio.udp.r1=[::1]:9000']);
     expect(links[1]).toEqual({ udp: { ...udp, r1: '[::1]:9000' } });
   });
 
   test('takes a value that begins with %id without quotes', () => {
     const udp = '%id.invalid:9000';
-    expect(load(list(A, UDP), `radio.udp=${udp}`).links[1]).toEqual({ udp });
+    expect(load(list(A, UDP), [`radio.udp=${udp}`]).links[1]).toEqual({ udp });
   });
 
   test('replaces a list with one link, and one link with a list', () => {
-    expect(load(list(A, B), `radio=${UDP}`).links).toHaveLength(1);
-    expect(load({}, `radio=[${A}, ${UDP}]`).links).toHaveLength(2);
+    expect(load(list(A, B), [`radio=${UDP}`]).links).toHaveLength(1);
+    expect(load({}, [`radio=[${A}, ${UDP}]`]).links).toHaveLength(2);
   });
 });
 
@@ -152,7 +143,7 @@ test.each<[string, Lines, ...string[]]>([
   ['--set with an invalid value', list(UDP, A), 'radio.mqtt=http://c.invalid'],
   ['--set beyond the list', list(A, B), 'radio.2.mqtt=mqtt://c.invalid'],
 ])('%s is refused', (_what, lines, ...set) => {
-  const message = errorOf(lines, ...set);
+  const message = errorOf(lines, set);
   expect(message).not.toMatch(/^nothing$|secret/);
   expect(message).toMatchSnapshot();
 });

@@ -5,13 +5,15 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { loadSwarm } from '../../../firmware/config/load.ts';
 import type { ConfigError } from '../../../firmware/settings/config-error.ts';
-import { normalize } from '../../support/messages.ts';
+import { normalize, thrownBy } from '../../support/messages.ts';
 import { complaints, withLines } from './complaint.ts';
 
-const { about, aboutSet, complaint, complaintAbout, folder } = complaints();
+const { about, aboutSet, complaint, errorOf, load, refusal, folder } = complaints();
+
+const complaintAbout = (path: string) => refusal(() => loadSwarm(path, { env: {} }));
 
 test('a valid file has no errors', () => {
-  expect(complaint(withLines({}))).toBe('nothing');
+  expect(errorOf({})).toBe('nothing');
 });
 
 test('every problem is reported, in file order', () => {
@@ -34,8 +36,7 @@ queue: 3
 state: ''
 `;
   expect(complaint(text)).toMatchInlineSnapshot(`
-    "
-    swarm.yaml has 29 problems
+    "swarm.yaml has 29 problems
       swarm.yaml:1:8: invalid value for swarm: 'or chard'; use 1 to 32 letters, digits, - or _
       swarm.yaml:2:1: unknown setting 'zoen'; did you mean 'zone'?
       swarm.yaml:3:6: invalid value for key: { file: ./swarm.key, env: KEY }; use either { file: ./swarm.key } or { env: ROOST_KEY }
@@ -64,92 +65,28 @@ state: ''
       swarm.yaml:15:46: criticalBelow (99) must be less than requestBelow (95); lower criticalBelow, or a robot would already be critical when it requests a pad
       swarm.yaml:15:50: charging.chargeTo must be a number, but is empty; for example, use chargeTo: 90
       swarm.yaml:16:8: queue must be a mapping, but is the number 3; for example, use queue: { maxOvertakes: 4 }
-      swarm.yaml:17:8: state must not be empty; for example, use state: ./state
-    "
+      swarm.yaml:17:8: state must not be empty; for example, use state: ./state"
   `);
 });
 
 describe('text that is not YAML', () => {
-  test('reports a duplicate key', () => {
-    expect(complaint('swarm: a\nzone: b\nswarm: c\n')).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:3:1: duplicate setting; remove one of the two
-      "
-    `);
+  test.each<[string, string]>([
+    ['a duplicate key', 'swarm: a\nzone: b\nswarm: c\n'],
+    ['a tab', 'robots:\n\t- id: r1\n'],
+    ['an unterminated quote', 'swarm: "orchard\nzone: east\n'],
+    ['an unclosed bracket', 'key: { file: a\nzone: east\n'],
+    ['inconsistent indentation', 'robots:\n  - id: r1\n    rank: 1\n   board: virtual\n'],
+    ['multiple documents', 'swarm: a\n---\nswarm: b\n'],
+    ['a tag', 'swarm: !important a\n'],
+    ['an undefined anchor', 'swarm: *a\n'],
+    ['a recursive anchor', 'swarm: &a [*a]\n'],
+    ['an empty file', ''],
+    ['a file with only a comment', '# later\n'],
+    ['a file that is not a mapping', '- swarm\n'],
+  ])('reports %s', (_, text) => {
+    expect(complaint(text)).toMatchSnapshot();
   });
-  test('reports a tab', () => {
-    expect(complaint('robots:\n\t- id: r1\n')).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:2:1: invalid YAML: Tabs are not allowed as indentation; indent with spaces
-      "
-    `);
-  });
-  test('reports an unterminated quote', () => {
-    expect(complaint('swarm: "orchard\nzone: east\n')).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:3:1: invalid YAML: Missing closing "quote; check for a missing colon, quote, bracket or comma near this line
-      "
-    `);
-  });
-  test('reports an unclosed bracket', () => {
-    expect(complaint('key: { file: a\nzone: east\n')).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:2:1: invalid YAML: Flow map in block collection must be sufficiently indented and end with a }; indent all entries of a mapping or list by the same amount
-      "
-    `);
-  });
-  test('reports inconsistent indentation', () => {
-    expect(
-      complaint('robots:\n  - id: r1\n    rank: 1\n   board: virtual\n'),
-    ).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:4:1: invalid YAML: Sequence item without - indicator; check for a missing colon, quote, bracket or comma near this line
-      "
-    `);
-  });
-  test('reports multiple documents', () => {
-    expect(complaint('swarm: a\n---\nswarm: b\n')).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:2:1: a second YAML document starts here; remove the --- separator
-      "
-    `);
-  });
-  test('reports a tag', () => {
-    expect(complaint('swarm: !important a\n')).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:1:8: invalid YAML: Unresolved tag: !important; remove the tag that starts with !
-      "
-    `);
-  });
-  test('reports an undefined or recursive anchor', () => {
-    expect(complaint('swarm: *a\n')).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:1:1: cannot load the YAML: Unresolved alias (the anchor must be set before the alias): a; replace the anchors (&) and aliases (*) with plain values
-      "
-    `);
-    expect(complaint('swarm: &a [*a]\n')).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:1:1: cannot load the YAML: it is nested too deeply, or an anchor contains itself; replace the anchors (&) and aliases (*) with plain values
-      "
-    `);
-  });
-  test('reports a file that is empty or not a mapping', () => {
-    expect(complaint('')).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:1:1: the file is empty; add settings such as swarm: orchard, or create a swarm file with roost init
-      "
-    `);
-    expect(complaint('# later\n')).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:1:1: the file is empty; add settings such as swarm: orchard, or create a swarm file with roost init
-      "
-    `);
-    expect(complaint('- swarm\n')).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:1:1: the file must contain a YAML mapping of settings; add settings such as swarm: orchard, or create a swarm file with roost init
-      "
-    `);
-  });
+
   test('reports binary data', () => {
     const file = join(folder, 'binary.yaml');
     writeFileSync(file, Buffer.from([0x7f, 0x45, 0x4c, 0x46, 0, 0xff, 0xfe, 0x0a]));
@@ -159,18 +96,14 @@ describe('text that is not YAML', () => {
 
 describe('a file that cannot be read', () => {
   test('reports a missing file', () => {
-    expect(complaintAbout(join(folder, 'none.yaml'))).toMatchInlineSnapshot(`
-      "
-      none.yaml: file not found; check the path given with -c, or create a swarm file with roost init
-      "
-    `);
+    expect(complaintAbout(join(folder, 'none.yaml'))).toMatchInlineSnapshot(
+      `"none.yaml: file not found; check the path given with -c, or create a swarm file with roost init"`,
+    );
   });
   test('reports a directory', () => {
-    expect(complaintAbout(`${folder}/.`)).toMatchInlineSnapshot(`
-      "
-      .: expected a file, but found a directory; specify the swarm file in it, for example swarm.yaml
-      "
-    `);
+    expect(complaintAbout(`${folder}/.`)).toMatchInlineSnapshot(
+      `".: expected a file, but found a directory; specify the swarm file in it, for example swarm.yaml"`,
+    );
   });
   test('reports missing read permission', () => {
     const file = join(folder, 'shut.yaml');
@@ -181,11 +114,9 @@ describe('a file that cannot be read', () => {
     const root = process.getuid?.() === 0;
     if (root) process.seteuid?.(65534);
     try {
-      expect(complaintAbout(file)).toMatchInlineSnapshot(`
-        "
-        shut.yaml: cannot read the file: permission denied; run: chmod u+r shut.yaml
-        "
-      `);
+      expect(complaintAbout(file)).toMatchInlineSnapshot(
+        `"shut.yaml: cannot read the file: permission denied; run: chmod u+r shut.yaml"`,
+      );
     } finally {
       if (root) process.seteuid?.(0);
     }
@@ -193,67 +124,26 @@ describe('a file that cannot be read', () => {
 });
 
 describe('names', () => {
-  test('an unknown key gets the closest match or a list of valid keys', () => {
-    expect(about('pads: [{ id: p1, bord: virtual }]')).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:8:18: unknown setting 'bord' in pads.0; did you mean 'board'?
-      "
-    `);
-    expect(about('pads: [{ id: p1, board: virtual, colour: red }]')).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:8:34: unknown setting 'colour' in pads.0; use one of: id, name, addedAfter, board, ssh, guard, waitUntilClear, through, place, lane, relay
-      "
-    `);
-    expect(complaint(withLines({ x: 'chargign: { chargeTo: 80 }' }))).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:10:1: unknown setting 'chargign'; did you mean 'charging'?
-      "
-    `);
-    expect(complaint(withLines({ x: 'timing: { LeaseMS: 3000 }' }))).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:10:11: unknown setting 'LeaseMS' in timing; did you mean 'leaseMs'?
-      "
-    `);
+  test.each<[string, string]>([
+    ['a misspelled key', 'pads: [{ id: p1, bord: virtual }]'],
+    ['a key without a close match', 'pads: [{ id: p1, board: virtual, colour: red }]'],
+    ['a misspelled section', 'chargign: { chargeTo: 80 }'],
+    ['a key in the wrong case', 'timing: { LeaseMS: 3000 }'],
+    ['the key __proto__', '__proto__: { zone: x }'],
+    ['the key constructor', 'constructor: 1'],
+    ['a misspelled profile', 'timing: lora-sf8'],
+    ['an unknown profile', 'timing: bluetooth'],
+    ['the profile toString', 'timing: toString'],
+    ['a list of profiles', 'timing: [lan]'],
+  ])('%s is refused', (_, line) => {
+    expect(errorOf({ [line.startsWith('pads') ? 'pads' : 'x']: line })).toMatchSnapshot();
   });
-  test('keys with a special meaning in JavaScript are rejected', () => {
-    expect(complaint(withLines({ x: '__proto__: { zone: x }' }))).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:10:1: unknown setting '__proto__'; use one of: swarm, zone, key, ssh, hub, bridge, radio, telemetry, signedCommands, broker, update, notify, timing, robots, pads, corridors, charging, battery, queue, state
-      "
-    `);
-    expect(complaint(withLines({ x: 'constructor: 1' }))).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:10:1: unknown setting 'constructor'; use one of: swarm, zone, key, ssh, hub, bridge, radio, telemetry, signedCommands, broker, update, notify, timing, robots, pads, corridors, charging, battery, queue, state
-      "
-    `);
-    expect(aboutSet('__proto__.polluted=1')).toMatchInlineSnapshot(`
-      "
-      --set __proto__.polluted=1: unknown setting '__proto__'; use one of: swarm, zone, key, ssh, hub, bridge, radio, telemetry, signedCommands, broker, update, notify, timing, robots, pads, corridors, charging, battery, queue, state
-      "
-    `);
+
+  test('--set cannot change the prototype of objects', () => {
+    expect(aboutSet('__proto__.polluted=1')).toMatchInlineSnapshot(
+      `"--set __proto__.polluted=1: unknown setting '__proto__'; use one of: swarm, zone, key, ssh, hub, bridge, radio, telemetry, signedCommands, broker, update, notify, timing, robots, pads, corridors, charging, battery, queue, state"`,
+    );
     expect(({} as Record<string, unknown>).polluted).toBeUndefined();
-  });
-  test('unknown profile and guard names are rejected', () => {
-    expect(complaint(withLines({ x: 'timing: lora-sf8' }))).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:10:9: invalid value for timing: 'lora-sf8'; did you mean 'lora-sf7'?
-      "
-    `);
-    expect(complaint(withLines({ x: 'timing: bluetooth' }))).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:10:9: invalid value for timing: 'bluetooth'; use one of: lan, wifi, hc12, sik, lora-sf7, lora-sf9, xbee, mars
-      "
-    `);
-    expect(complaint(withLines({ x: 'timing: toString' }))).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:10:9: invalid value for timing: 'toString'; use one of: lan, wifi, hc12, sik, lora-sf7, lora-sf9, xbee, mars
-      "
-    `);
-    expect(complaint(withLines({ x: 'timing: [lan]' }))).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:10:9: timing must be a string or a mapping, but is a list; for example, use timing: lan
-      "
-    `);
   });
   test('ids that cannot stand in a topic', () => {
     const ids = ['r/1', 'r+', '#', '', 'r 1', 'ü', 'x'.repeat(33), '../x'];
@@ -266,19 +156,15 @@ describe('names', () => {
 
 describe('members', () => {
   test('an empty list of robots or pads is rejected', () => {
-    expect(complaint(withLines({ robots: 'robots: []', pads: 'pads: []' }))).toMatchInlineSnapshot(`
-      "
-      swarm.yaml has 2 problems
+    expect(errorOf({ robots: 'robots: []', pads: 'pads: []' })).toMatchInlineSnapshot(`
+      "swarm.yaml has 2 problems
         swarm.yaml:5:9: robots must not be empty; for example, use robots: [{ id: r1, rank: 1, board: virtual }]
-        swarm.yaml:6:7: pads must not be empty; for example, use pads: [{ id: p1, board: virtual, guard: controller }]
-      "
+        swarm.yaml:6:7: pads must not be empty; for example, use pads: [{ id: p1, board: virtual, guard: controller }]"
     `);
-    expect(complaint(withLines({ robots: 'robots:', pads: '' }))).toMatchInlineSnapshot(`
-      "
-      swarm.yaml has 2 problems
+    expect(errorOf({ robots: 'robots:', pads: '' })).toMatchInlineSnapshot(`
+      "swarm.yaml has 2 problems
         swarm.yaml:1:1: pads is required (the charging pads of the zone, listed in the same order on every member); for example, add pads: [{ id: p1, board: virtual, guard: controller }]
-        swarm.yaml:5:1: robots must be a list, a whole number or a mapping, but is empty; for example, use robots: [{ id: r1, rank: 1, board: virtual }]
-      "
+        swarm.yaml:5:1: robots must be a list, a whole number or a mapping, but is empty; for example, use robots: [{ id: r1, rank: 1, board: virtual }]"
     `);
   });
   test('a robot without a rank is accepted', () => {
@@ -295,12 +181,10 @@ describe('members', () => {
   - { id: r1, board: virtual }`,
     });
     expect(complaint(text)).toMatchInlineSnapshot(`
-      "
-      swarm.yaml has 3 problems
+      "swarm.yaml has 3 problems
         swarm.yaml:7:21: rank 2 is already used by robots.0; remove the rank, or give each robot a unique one
         swarm.yaml:10:11: the ID 'p1' is already used by pads.0; give each robot, pad and corridor a unique ID
-        swarm.yaml:11:11: the ID 'r1' is already used by robots.0; give each robot, pad and corridor a unique ID
-      "
+        swarm.yaml:11:11: the ID 'r1' is already used by robots.0; give each robot, pad and corridor a unique ID"
     `);
   });
   test('too many members are rejected', () => {
@@ -310,114 +194,56 @@ describe('members', () => {
     );
     const pads = Array.from({ length: 13 }, (_, n) => `  - { id: p${n}, board: virtual }`);
     const list = (name: string, lines: string[]) => `${name}:\n${lines.join('\n')}`;
-    expect(about(list('robots', robots))).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:6:3: a zone can have at most 64 robots, but this one has 65; split it into several zones
-      "
-    `);
+    expect(about(list('robots', robots))).toMatchInlineSnapshot(
+      `"swarm.yaml:6:3: a zone can have at most 64 robots, but this one has 65; split it into several zones"`,
+    );
     const full = { robots: list('robots', robots.slice(1)), pads: list('pads', pads.slice(1)) };
-    expect(complaint(withLines(full))).toBe('nothing');
-    expect(complaint(withLines({ ...full, pads: list('pads', pads) }))).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:71:3: a zone can have at most 12 pads, but this one has 13; split it into two zones
-      "
-    `);
+    expect(errorOf(full)).toBe('nothing');
+    expect(errorOf({ ...full, pads: list('pads', pads) })).toMatchInlineSnapshot(
+      `"swarm.yaml:71:3: a zone can have at most 12 pads, but this one has 13; split it into two zones"`,
+    );
   });
 });
 
 describe('numbers that contradict each other', () => {
-  test('charging', () => {
-    const text = 'charging: { requestBelow: 90, chargeTo: 90, criticalBelow: 90 }';
-    expect(complaint(withLines({ x: text }))).toMatchInlineSnapshot(`
-      "
-      swarm.yaml has 2 problems
-        swarm.yaml:10:41: chargeTo (90) must be greater than requestBelow (90); raise chargeTo, or a robot would request a pad again right after charging
-        swarm.yaml:10:60: criticalBelow (90) must be less than requestBelow (90); lower criticalBelow, or a robot would already be critical when it requests a pad
-      "
-    `);
-    expect(complaint(withLines({ x: 'charging: { requestBelow: 5 }' }))).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:10:27: criticalBelow (10) must be less than requestBelow (5); lower criticalBelow, or a robot would already be critical when it requests a pad
-      "
-    `);
-    expect(complaint(withLines({ x: 'charging: { chargeTo: 101 }' }))).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:10:23: charging.chargeTo must be at most 100, but is 101; use a lower value
-      "
-    `);
+  test.each([
+    'charging: { requestBelow: 90, chargeTo: 90, criticalBelow: 90 }',
+    'charging: { requestBelow: 5 }',
+    'charging: { chargeTo: 101 }',
+    'timing: { leaseMs: 90 }',
+    'timing: { slotMs: 400 }',
+  ])('%s is refused', (line) => {
+    expect(about(line)).toMatchSnapshot();
   });
-  test('a lease that is too short is rejected', () => {
-    expect(complaint(withLines({ x: 'timing: { leaseMs: 90 }' }))).toMatchInlineSnapshot(`
-      "
-      swarm.yaml has 3 problems
-        swarm.yaml:10:20: leaseMs (90) must be at least 4 times slotMs (25), or a lease would expire before it could be renewed; set leaseMs to at least 100
-        swarm.yaml:10:20: leaseMs (90) is too short for a robot that takes 500 ms to leave the pad; set leaseMs to more than 1000
-        swarm.yaml:10:20: leaseMs (90) must be greater than the heartbeat interval beatMs (300); set leaseMs to several times beatMs
-      "
-    `);
-  });
+
   test('a lease that is too short for a slow robot is rejected', () => {
     const slow = 'robots: [{ id: r1, rank: 1, board: { virtual: { speed: 0.25 } } }]';
     expect(about(slow)).toBe('nothing');
-    expect(about(slow, ['timing.leaseMs=2000'])).toMatchInlineSnapshot(`
-      "
-      --set timing.leaseMs=2000: leaseMs (2000) is too short for a robot that takes 2000 ms to leave the pad; set leaseMs to more than 4000
-      "
-    `);
+    expect(about(slow, ['timing.leaseMs=2000'])).toMatchInlineSnapshot(
+      `"--set timing.leaseMs=2000: leaseMs (2000) is too short for a robot that takes 2000 ms to leave the pad; set leaseMs to more than 4000"`,
+    );
     expect(about(slow, ['timing.leaseMs=4001'])).toBe('nothing');
-  });
-  test('retry and heartbeat intervals that are too short for slotMs are rejected', () => {
-    const text = 'timing: { slotMs: 400 }';
-    expect(complaint(withLines({ x: text }))).toMatchInlineSnapshot(`
-      "
-      swarm.yaml has 2 problems
-        swarm.yaml:10:19: retryMs (60) must not be less than slotMs (400), or every frame would be sent twice; set retryMs to at least twice slotMs
-        swarm.yaml:10:19: beatMs (300) must be greater than slotMs (400), or members could not reply between heartbeats; set beatMs to at least 10 times slotMs
-      "
-    `);
   });
   test.each(['drift: -0.001', 'drift: 0.051', 'idleFactor: 0', 'beatMs: 0', 'stableMs: .nan'])(
     '%s',
     (pair) => {
-      expect(complaint(withLines({ x: `timing: { ${pair} }` }))).toMatchSnapshot();
+      expect(errorOf({ x: `timing: { ${pair} }` })).toMatchSnapshot();
     },
   );
   test('an invalid number causes no additional comparison error', () => {
-    expect(complaint(withLines({ x: 'timing: { slotMs: -4000 }' }))).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:10:19: timing.slotMs must be greater than 0, but is -4000; use a higher value
-      "
-    `);
+    expect(errorOf({ x: 'timing: { slotMs: -4000 }' })).toMatchInlineSnapshot(
+      `"swarm.yaml:10:19: timing.slotMs must be greater than 0, but is -4000; use a higher value"`,
+    );
   });
 });
 
-describe('telemetry integrations', () => {
-  const reported = (keys: string) =>
-    complaint(withLines({ x: `telemetry: { mqtt: mqtt://h, ${keys} }` }));
-  test('the VDA 5050 version must be a string, so that 3.0 does not become 3', () => {
-    expect(reported('vda5050: 3.0')).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:10:39: invalid value for telemetry.vda5050: 3; use one of: "2.1", "3.0"
-      "
-    `);
-    expect(reported('vda5050: "2.0"')).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:10:39: invalid value for telemetry.vda5050: '2.0'; did you mean '2.1'?
-      "
-    `);
-  });
-  test('homeAssistant must be a boolean, and a misspelled key gets a suggestion', () => {
-    expect(reported('homeAssistant: localhost')).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:10:45: telemetry.homeAssistant must be true or false, but is the string 'localhost'; for example, use homeAssistant: true
-      "
-    `);
-    expect(reported('homeassistant: true')).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:10:30: unknown setting 'homeassistant' in telemetry; did you mean 'homeAssistant'?
-      "
-    `);
-  });
+test.each<[string, string]>([
+  ['a VDA 5050 version without quotes, which makes 3.0 into 3', 'vda5050: 3.0'],
+  ['an unknown VDA 5050 version', 'vda5050: "2.0"'],
+  ['a homeAssistant that is no boolean', 'homeAssistant: localhost'],
+  ['a misspelled key', 'homeassistant: true'],
+])('telemetry with %s is refused', (_, keys) => {
+  expect(about(`telemetry: { mqtt: mqtt://h, ${keys} }`)).toMatchSnapshot();
 });
 
 describe('URLs of brokers', () => {
@@ -430,84 +256,33 @@ describe('URLs of brokers', () => {
 });
 
 describe('--set', () => {
-  test('an error caused by an option names that option', () => {
-    expect(aboutSet('timing.leaseMs=300', 'robots.1.rank=1', 'zone=a b')).toMatchInlineSnapshot(`
-      "
-      swarm.yaml has 4 problems
-        --set zone=a b: invalid value for zone: 'a b'; use 1 to 32 letters, digits, - or _
-        --set robots.1.rank=1: rank 1 is already used by robots.0; remove the rank, or give each robot a unique one
-        --set timing.leaseMs=300: leaseMs (300) is too short for a robot that takes 500 ms to leave the pad; set leaseMs to more than 1000
-        --set timing.leaseMs=300: leaseMs (300) must be greater than the heartbeat interval beatMs (300); set leaseMs to several times beatMs
-      "
-    `);
-    expect(aboutSet('charging.requestBelow=95')).toMatchInlineSnapshot(`
-      "
-      --set charging.requestBelow=95: chargeTo (90) must be greater than requestBelow (95); raise chargeTo, or a robot would request a pad again right after charging
-      "
-    `);
+  test.each<[string, ...string[]]>([
+    ['invalid values', 'timing.leaseMs=300', 'robots.1.rank=1', 'zone=a b'],
+    ['a level that contradicts a default', 'charging.requestBelow=95'],
+    ['malformed options', 'zone', '=x', 'a..b=1', 'zone={'],
+    [
+      'paths that do not exist',
+      'robots.r3.rank=1',
+      'robots.2.rank=1',
+      'robots.x=1',
+      'zone.east=1',
+      'timng.beatMs=1',
+    ],
+    ['an unknown setting', 'timng.beatMs=1'],
+    ['a conflict with the file', 'key.env=KEY'],
+    ['an unknown board', 'robots.0.board.virtul.speed=2'],
+  ])('the error about %s names the option', (_, ...set) => {
+    expect(aboutSet(...set)).toMatchSnapshot();
   });
+
   test('an error names the last of several options for the same setting', () => {
     expect(aboutSet('zone=a b', 'zone=c', 'zone=d e')).toContain('--set zone=d e: ');
-  });
-  test('a malformed option is rejected', () => {
-    expect(aboutSet('zone', '=x', 'a..b=1', 'zone={')).toMatchInlineSnapshot(`
-      "
-      the command line has 4 problems
-        --set zone: missing '='; use path=value, for example --set timing.leaseMs=3000
-        --set =x: the setting name is empty or has an empty part; use path=value, for example --set timing.leaseMs=3000
-        --set a..b=1: the setting name is empty or has an empty part; use path=value, for example --set timing.leaseMs=3000
-        --set zone={: invalid YAML: Flow map must end with a }; check for a missing colon, quote, bracket or comma near this line
-      "
-    `);
-  });
-  test('a nonexistent setting path is rejected', () => {
-    expect(
-      aboutSet(
-        'robots.r3.rank=1',
-        'robots.2.rank=1',
-        'robots.x=1',
-        'zone.east=1',
-        'timng.beatMs=1',
-      ),
-    ).toMatchInlineSnapshot(`
-      "
-      the command line has 4 problems
-        --set robots.r3.rank=1: robots has no entry 'r3'; did you mean 'r1'?
-        --set robots.2.rank=1: robots has no entry '2'; use an index from 0 to 1
-        --set robots.x=1: robots has no entry 'x'; use one of: r1, r2
-        --set zone.east=1: zone is the string 'east', so it has no setting 'east'; set the whole value of zone instead
-      "
-    `);
-    expect(aboutSet('timng.beatMs=1')).toMatchInlineSnapshot(`
-      "
-      --set timng.beatMs=1: unknown setting 'timng'; did you mean 'timing'?
-      "
-    `);
-  });
-  test('an option that conflicts with the file is rejected', () => {
-    expect(aboutSet('key.env=KEY')).toMatchInlineSnapshot(`
-      "
-      --set key.env=KEY: invalid value for key: { file: ./swarm.key, env: KEY }; use either { file: ./swarm.key } or { env: ROOST_KEY }
-      "
-    `);
-  });
-  test('an unknown board is rejected', () => {
-    expect(aboutSet('robots.0.board.virtul.speed=2')).toMatchInlineSnapshot(`
-      "
-      --set robots.0.board.virtul.speed=2: unknown setting 'virtul' in robots.0.board; did you mean 'virtual'?
-      "
-    `);
   });
 });
 
 test('problems are machine-readable', () => {
-  const file = join(folder, 'swarm.yaml');
-  writeFileSync(file, withLines({ zone: 'zone: 3' }));
-  try {
-    loadSwarm(file, { set: ['swarm=4'], env: {} });
-    expect.unreachable();
-  } catch (error) {
-    expect(normalize((error as ConfigError).problems)).toMatchInlineSnapshot(`
+  const error = thrownBy(() => load({ zone: 'zone: 3' }, ['swarm=4'])) as ConfigError;
+  expect(normalize(error.problems)).toMatchInlineSnapshot(`
       [
         {
           "column": 7,
@@ -527,16 +302,13 @@ test('problems are machine-readable', () => {
         },
       ]
     `);
-  }
 });
 
 test('waitUntilClear can be stated, but not turned off', () => {
   const pads = (value: boolean) =>
     withLines({ pads: `pads: [{ id: p1, board: virtual, waitUntilClear: ${value} }]` });
   expect(complaint(pads(true))).toBe('nothing');
-  expect(complaint(pads(false))).toMatchInlineSnapshot(`
-    "
-    swarm.yaml:8:50: pads.0.waitUntilClear: every pad waits until a failed robot is out of the way, and this cannot be turned off; remove the setting
-    "
-  `);
+  expect(complaint(pads(false))).toMatchInlineSnapshot(
+    `"swarm.yaml:8:50: pads.0.waitUntilClear: every pad waits until a failed robot is out of the way, and this cannot be turned off; remove the setting"`,
+  );
 });

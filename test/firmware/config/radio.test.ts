@@ -1,30 +1,19 @@
 // Swarms with serial radios: what comes out of the file, and what is said when it contradicts itself.
 
-import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { loadSwarm } from '../../../firmware/config/load.ts';
 import { radioWarnings, sharedProfile } from '../../../firmware/radio/radio-fit.ts';
 import type { SwarmConfig } from '../../../firmware/settings/swarm-config.ts';
 import { timingOf, withDockedLease } from '../../../src/radio/timing.ts';
-import { complaints, withLines } from './complaint.ts';
-
-const { complaint, folder } = complaints();
+import { complaints, type Lines } from './complaint.ts';
 
 const SERIAL = 'radio: { serial: { driver: transparent, path: ./ports/%id } }';
 
-function load(changes: Readonly<Record<string, string>>): SwarmConfig {
-  const file = join(folder, 'radio.yaml');
-  writeFileSync(file, withLines({ radio: SERIAL, ...changes }));
-  return loadSwarm(file, { env: {} });
-}
+const { errorOf, load, folder } = complaints({ radio: SERIAL });
 
 /** duty-cycle.test.ts checks the warnings about the power. */
 const otherWarnings = (config: SwarmConfig) =>
   radioWarnings(config).filter((warning) => !warning.includes('dBm'));
-
-const of = (changes: Readonly<Record<string, string>>) =>
-  complaint(withLines({ radio: SERIAL, ...changes }));
 
 const robots = (count: number) =>
   `robots: [${Array.from({ length: count }, (_, i) => `{ id: r${i + 1}, board: virtual }`).join()}]`;
@@ -110,75 +99,39 @@ describe('the duty cycle', () => {
   });
 
   test('rejects a dutyPercent that is out of range', () => {
-    expect(of(serial(', dutyPercent: 0'))).toContain('radio.serial.dutyPercent');
-    expect(of(serial(', dutyPercent: 101'))).toContain('radio.serial.dutyPercent');
+    expect(errorOf(serial(', dutyPercent: 0'))).toContain('radio.serial.dutyPercent');
+    expect(errorOf(serial(', dutyPercent: 101'))).toContain('radio.serial.dutyPercent');
   });
 });
 
 describe('contradictions', () => {
+  const pad = (settings: string) => `pads: [{ id: p1, board: virtual, ${settings} }]`;
+  const gateway = (id: string) => `telemetry: { mqtt: mqtt://h, gateway: ${id} }`;
+
   test('a radio of both kinds, or of none', () => {
     for (const radio of [
       'radio: { mqtt: mqtt://h, serial: { driver: transparent, path: p } }',
       'radio: {}',
     ])
-      expect(of({ radio })).toMatchSnapshot();
+      expect(errorOf({ radio })).toMatchSnapshot();
   });
 
-  test('timing that does not suit a serial radio is rejected', () => {
-    expect(of({ x: 'timing: lan' })).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:10:9: the timing profile lan cannot be used with a serial radio; use the profile that best matches the module: hc12, sik, lora-sf7, lora-sf9, xbee
-      "
-    `);
-    expect(of({ x: 'timing: { profile: mars, leaseMs: 3000 }' })).toMatchInlineSnapshot(`
-      "
-      swarm.yaml has 3 problems
-        swarm.yaml:10:20: the timing profile mars cannot be used with a serial radio; use the profile that best matches the module: hc12, sik, lora-sf7, lora-sf9, xbee
-        swarm.yaml:10:35: leaseMs (3000) must be at least 4 times slotMs (1200000), or a lease would expire before it could be renewed; set leaseMs to at least 4800000
-        swarm.yaml:10:35: leaseMs (3000) must be greater than the heartbeat interval beatMs (12000000); set leaseMs to several times beatMs
-      "
-    `);
-  });
-
-  test('a missing or invalid gateway is rejected', () => {
-    const passive = 'pads: [{ id: p1, board: virtual, guard: robots }]';
-    expect(of({ x: 'telemetry: { mqtt: mqtt://h }', pads: passive })).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:9:12: telemetry over a serial radio needs a gateway, but no pad has a controller to act as one; set telemetry.gateway to a member with a network connection, or remove telemetry
-      "
-    `);
-    expect(
-      of({ x: 'telemetry: { mqtt: mqtt://h, gateway: p1 }', pads: passive }),
-    ).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:9:39: pad p1 cannot be the gateway, because it has no controller; choose a robot, or a pad with a controller
-      "
-    `);
-    expect(of({ x: 'telemetry: { mqtt: mqtt://h, gateway: r9 }' })).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:10:39: unknown member 'r9'; use one of: r1, r2, p1
-      "
-    `);
-  });
-
-  test('a repeater without a controller or a serial radio is rejected', () => {
-    expect(
-      of({ pads: 'pads: [{ id: p1, board: virtual, guard: robots, relay: true }]' }),
-    ).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:8:56: pad p1 cannot be a repeater, because it has no controller; remove relay, or set guard: controller
-      "
-    `);
-    expect(
-      of({
-        radio: 'radio: { mqtt: mqtt://h }',
-        pads: 'pads: [{ id: p1, board: virtual, relay: true }]',
-      }),
-    ).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:8:41: relay applies only to serial radios, and this swarm uses MQTT; remove relay
-      "
-    `);
+  test.each<[string, Lines]>([
+    ['the timing of a network', { x: 'timing: lan' }],
+    ['the timing mars with a short lease', { x: 'timing: { profile: mars, leaseMs: 3000 }' }],
+    [
+      'telemetry without a gateway',
+      { x: 'telemetry: { mqtt: mqtt://h }', pads: pad('guard: robots') },
+    ],
+    ['a gateway without a controller', { x: gateway('p1'), pads: pad('guard: robots') }],
+    ['an unknown gateway', { x: gateway('r9') }],
+    ['a repeater without a controller', { pads: pad('guard: robots, relay: true') }],
+    [
+      'a repeater without a serial radio',
+      { radio: 'radio: { mqtt: mqtt://h }', pads: pad('relay: true') },
+    ],
+  ])('%s is refused', (_, lines) => {
+    expect(errorOf(lines)).toMatchSnapshot();
   });
 });
 

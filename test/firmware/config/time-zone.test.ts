@@ -1,12 +1,11 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { loadSwarm } from '../../../firmware/config/load.ts';
 import { timeZoneSchema } from '../../../firmware/config/time-zone-entry.ts';
 import { readScenario } from '../../../sim/file/read.ts';
-import { complaints, withLines } from './complaint.ts';
+import { complaints } from './complaint.ts';
 
-const { folder } = complaints();
+const { load, folder } = complaints();
 
 const hintFor = (name: string) => timeZoneSchema.safeParse(name).error!.issues[0]!.message;
 const suggestionFor = (name: string) => /'(.+?)'/.exec(hintFor(name))?.[1] ?? null;
@@ -44,20 +43,16 @@ test('the hint offers a zone only conditionally if another city may be meant', (
   expect(['America/New York', 'Europe/Cordoba', 'Asia/Osaka'].map(hintFor)).toMatchSnapshot();
 });
 
-function load(timeZone: string) {
-  const file = join(folder, 'swarm.yaml');
-  writeFileSync(file, withLines({ charging: `charging: { timeZone: ${timeZone} }` }));
-  return loadSwarm(file, { env: {} });
-}
+const loadZone = (name: string) => load({ charging: `charging: { timeZone: ${name} }` });
 
 test.each(['Etc/GMT+2', 'etc/gmt-10'])('%s is accepted with a warning about its sign', (name) => {
-  const { charging, warnings } = load(name);
+  const { charging, warnings } = loadZone(name);
   expect(charging.timeZone).toBe(name);
   expect(warnings?.map((text) => text.replace(`${folder}/`, ''))).toMatchSnapshot();
 });
 
 test.each(['Etc/GMT', 'Etc/GMT+0', 'Etc/GMT-0', 'europe/berlin'])('%s gets no warning', (name) => {
-  expect(load(name).warnings).toBeUndefined();
+  expect(loadZone(name).warnings).toBeUndefined();
 });
 
 test('a scenario with Etc/GMT+2 gets the same warning', () => {

@@ -40,9 +40,7 @@ zones:
     robots: [{ id: "12", board: virtual }, { id: "2", board: virtual, visitor: true }]
 `;
   expect(complaint(file('agv-1%id'), ['zone=east'])).toBe('nothing');
-  expect(complaint(file('agv-%id'), ['zone=east'])).toMatchInlineSnapshot(`
-    "
-    swarm.yaml:10:73: 2 and 12 would both have the VDA 5050 serial number agv-12; use the same template in all zones, such as "%swarm_%id"
-    "
-  `);
+  expect(complaint(file('agv-%id'), ['zone=east'])).toMatchInlineSnapshot(
+    `"swarm.yaml:10:73: 2 and 12 would both have the VDA 5050 serial number agv-12; use the same template in all zones, such as "%swarm_%id""`,
+  );
 });

@@ -1,19 +1,10 @@
 /** Numbers and times that YAML reads differently than their authors meant. */
 
-import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { loadSwarm } from '../../../firmware/config/load.ts';
 import { parseScenario } from '../../../sim/file/read.ts';
-import { complaints, withLines } from './complaint.ts';
+import { complaints } from './complaint.ts';
 
-const { about, aboutSet, folder } = complaints();
-
-function load(line: string, set: string[] = []) {
-  const file = join(folder, 'swarm.yaml');
-  writeFileSync(file, withLines({ x: line }));
-  return loadSwarm(file, { set, env: {} });
-}
+const { about, aboutSet, load, folder } = complaints();
 
 type Write = (section: string, key: string, value: string) => [line: string, set: string[]];
 
@@ -41,25 +32,27 @@ describe.each<[string, Write]>([
     ['timing', 'leaseMs', '10.000', 10_000],
     ['timing', 'dockedLeaseMs', '180.000', 180_000],
   ])('the hint for %s.%s: %s gives %d', (section, key, typed, meant) => {
-    const hint = new RegExp(`use ${key}: (\\S+)\n$`).exec(about(...write(section, key, typed)));
+    const hint = new RegExp(`use ${key}: (\\S+)$`).exec(about(...write(section, key, typed)));
     expect(Number(hint?.[1])).toBe(meant);
   });
 
   test('120.000 milliseconds remain 120, with one warning', () => {
     const [line, set] = write('charging', 'settleMs', '120.000');
-    const { charging, warnings } = load(set.length > 0 ? '' : line, set);
+    const { charging, warnings } = load({ x: set.length > 0 ? '' : line }, set);
     expect(charging.settleMs).toBe(120);
     expect(warnings).toEqual([expect.stringMatching(/settleMs: 120000$/)]);
   });
 });
 
 test('the warning about a thousands dot replaces the one about seconds', () => {
-  const { warnings = [] } = load('charging: { approachMs: 120.000 }');
+  const { warnings = [] } = load({ x: 'charging: { approachMs: 120.000 }' });
   expect(warnings.map((text) => text.replace(`${folder}/`, ''))).toMatchSnapshot();
 });
 
 test('a decimal point gets no warning where fractions are usual', () => {
-  expect(load('charging: { requestBelow: 32.500, settleMs: 250.5 }').warnings).toBeUndefined();
+  expect(
+    load({ x: 'charging: { requestBelow: 32.500, settleMs: 250.5 }' }).warnings,
+  ).toBeUndefined();
 });
 
 test.each([
@@ -94,5 +87,5 @@ test('a duration with a decimal comma needs no quotes in braces', () => {
 });
 
 test('the hint to add quotes names only the value, if --set gave a whole list', () => {
-  expect(aboutSet('robots=[{ id: 007, board: virtual }]')).toMatch(/: id: "007"\n$/);
+  expect(aboutSet('robots=[{ id: 007, board: virtual }]')).toMatch(/: id: "007"$/);
 });

@@ -7,9 +7,7 @@ import { loadSwarm, loadZones } from '../../../firmware/config/load.ts';
 import { normalize, thrownBy } from '../../support/messages.ts';
 import { complaints } from './complaint.ts';
 
-const { complaint, folder } = complaints();
-
-const file = join(folder, 'swarm.yaml');
+const { complaint, folder, file } = complaints();
 
 const FORTY = `swarm: orchard
 key: { file: ./keys/%zone.key }
@@ -79,20 +77,13 @@ test('a single-zone file can use ranges and name its zone', () => {
 });
 
 describe('errors are reported with their location', () => {
-  const about = (from: string | RegExp, to: string, set: string[] = []) =>
-    complaint(TWO.replace(from, to), set);
-
   test('for a missing or invalid zone selection', () => {
-    expect(complaint(TWO)).toMatchInlineSnapshot(`
-      "
-      swarm.yaml: this command works on one zone, but the file has 2; select one, for example with --set zone=east
-      "
-    `);
-    expect(complaint(TWO, ['zone=est'])).toMatchInlineSnapshot(`
-      "
-      --set zone=est: zone not found in swarm.yaml; did you mean 'east'?
-      "
-    `);
+    expect(complaint(TWO)).toMatchInlineSnapshot(
+      `"swarm.yaml: this command works on one zone, but the file has 2; select one, for example with --set zone=east"`,
+    );
+    expect(complaint(TWO, ['zone=est'])).toMatchInlineSnapshot(
+      `"--set zone=est: zone not found in swarm.yaml; did you mean 'east'?"`,
+    );
     expect(normalize(thrownBy(() => load(TWO, { member: 'r12' })))).toMatchInlineSnapshot(
       `"ConfigError: <scratch>/swarm.yaml: member 'r12' not found in any of the 2 zones; did you mean 'r1'?"`,
     );
@@ -101,119 +92,28 @@ describe('errors are reported with their location', () => {
     );
   });
 
-  test('for an invalid setting in a zone', () => {
-    expect(about('timing: { l', 'timin: { l', ['zone=west'])).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:10:5: unknown setting 'timin'; did you mean 'timing'?
-      "
-    `);
-    expect(about('leaseMs: 3000', 'leaseMs: 30', ['zone=west'])).toMatchInlineSnapshot(`
-      "
-      swarm.yaml has 3 problems
-        swarm.yaml:10:24: leaseMs (30) must be at least 4 times slotMs (25), or a lease would expire before it could be renewed; set leaseMs to at least 100
-        swarm.yaml:10:24: leaseMs (30) is too short for a robot that takes 500 ms to leave the pad; set leaseMs to more than 1000
-        swarm.yaml:10:24: leaseMs (30) must be greater than the heartbeat interval beatMs (300); set leaseMs to several times beatMs
-      "
-    `);
-    expect(about('  west:', '  we st:', ['zone=we st'])).toMatchInlineSnapshot(`
-      "
-      swarm.yaml has 2 problems
-        swarm.yaml:5:14: invalid value for pads.0.id: 'we st-p1'; use 1 to 32 letters, digits, - or _
-        swarm.yaml:9:3: invalid value for zone: 'we st'; use 1 to 32 letters, digits, - or _
-      "
-    `);
-    expect(about('r08..11', 'r1..3')).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:13:16: the ID r1 is used in both zone east and zone west; make the ID unique, for example by including %zone, or set visitor: true if the robot only passes through
-      "
-    `);
-    expect(
-      about('ids: r08..11,', 'id: r1, visitor: true, rank: 3,', ['zone=west']),
-    ).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:13:34: a visitor cannot have a rank, because it never leads; remove rank
-      "
-    `);
-    expect(
-      about('ids: r08..11,', 'id: r1, visitor: true, added: true,', ['zone=west']),
-    ).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:13:34: a visitor cannot be marked as added, because it never becomes a voting member; remove added
-      "
-    `);
-    expect(about('ids: r08..11,', 'id: east-p1, visitor: true,')).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:13:15: visitor east-p1 in zone west has the same ID as a pad in zone east; give the robot a different ID
-      "
-    `);
-    expect(
-      about('r08..11, board: virtual', 'r08..11, board: virtul', ['zone=west']),
-    ).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:13:32: invalid value for robots.1.board: 'virtul'; did you mean 'virtual'?
-      "
-    `);
-  });
-
-  test('for an invalid ID range', () => {
-    expect(about('r08..11', 'r8-11')).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:13:16: ids must be a range, but is the string 'r8-11'; use the first ID and the last number, for example r1..50
-      "
-    `);
-    expect(about('r08..11', 'r11..8')).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:13:16: ids must be a range, but is the string 'r11..8'; use the first ID and the last number, for example r1..50
-      "
-    `);
-    expect(about('r08..11', 'r1..999999999')).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:13:16: the range 'r1..999999999' has too many members; use the first ID and the last number, for example r1..50
-      "
-    `);
-    expect(about('ids: r08..11', 'ids: r08..11, rank: 3')).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:13:16: all robots in this range would have the same rank; remove rank, or list the robots individually
-      "
-    `);
-    expect(about('ids: r08..11', 'ids: r08..11, id: r3')).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:13:16: id and ids cannot be used together; remove one of them
-      "
-    `);
-    expect(about('r08..11', 'r100..164', ['zone=west'])).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:12:7: a zone can have at most 64 robots, but this one has 66; split it into several zones
-      "
-    `);
-  });
-
-  test('for an invalid zones mapping', () => {
-    expect(about(/zones:.*/s, 'zones: [east, west]')).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:6:8: zones must be a mapping, but is a list; for example, use zones: { east: {}, west: {} }
-      "
-    `);
-    expect(about(/zones:.*/s, 'zones: {}')).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:6:8: zones must not be empty; for example, use zones: { east: {}, west: {} }
-      "
-    `);
-    expect(about(/zones:.*/s, 'zones: { east: 3 }')).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:6:16: zones.east must be a mapping, but is the number 3; use east: {}, or list the settings that this zone overrides
-      "
-    `);
-    expect(about('timing: lan', 'zone: east')).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:4:1: zone and zones cannot be used together; remove one of them
-      "
-    `);
-    expect(about('timing: {', 'swarm: {')).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:10:5: swarm cannot be set inside a zone; move it to the top level, or remove it
-      "
-    `);
+  test.each<[from: string | RegExp, to: string, ...set: string[]]>([
+    ['timing: { l', 'timin: { l', 'zone=west'],
+    ['leaseMs: 3000', 'leaseMs: 30', 'zone=west'],
+    ['  west:', '  we st:', 'zone=we st'],
+    ['r08..11', 'r1..3'],
+    ['ids: r08..11,', 'id: r1, visitor: true, rank: 3,', 'zone=west'],
+    ['ids: r08..11,', 'id: r1, visitor: true, added: true,', 'zone=west'],
+    ['ids: r08..11,', 'id: east-p1, visitor: true,'],
+    ['r08..11, board: virtual', 'r08..11, board: virtul', 'zone=west'],
+    ['r08..11', 'r8-11'],
+    ['r08..11', 'r11..8'],
+    ['r08..11', 'r1..999999999'],
+    ['ids: r08..11', 'ids: r08..11, rank: 3'],
+    ['ids: r08..11', 'ids: r08..11, id: r3'],
+    ['r08..11', 'r100..164', 'zone=west'],
+    [/zones:.*/s, 'zones: [east, west]'],
+    [/zones:.*/s, 'zones: {}'],
+    [/zones:.*/s, 'zones: { east: 3 }'],
+    ['timing: lan', 'zone: east'],
+    ['timing: {', 'swarm: {'],
+  ])('if %s becomes %s', (from, to, ...set) => {
+    expect(complaint(TWO.replace(from, to), set)).toMatchSnapshot();
   });
 
   test('only once for a setting that all zones share', () => {

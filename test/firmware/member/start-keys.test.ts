@@ -12,6 +12,7 @@ import { kekOf, loadMaster, newMasterText } from '../../../tools/keys/master.ts'
 import { normalize, thrownBy } from '../../support/messages.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { zoneIn } from '../../tools/keys/stage.ts';
+import { refusalOf } from '../config/complaint.ts';
 
 const root = scratchFolder();
 let count = 0;
@@ -49,15 +50,7 @@ function write(path: string, content: string | KeyFile): void {
 const kept = (content: string | KeyFile) => write('state/r1.keys', content);
 const load = (env: NodeJS.ProcessEnv = {}) => loadStartKeys(zoneIn(folder), 'r1', env);
 
-function complaint(act: () => unknown): string {
-  try {
-    act();
-  } catch (error) {
-    expect(error).toBeInstanceOf(ConfigError);
-    return (error as Error).message.replaceAll(`${folder}/`, '');
-  }
-  return 'nothing';
-}
+const complaint = (act: () => unknown): string => refusalOf(act, folder);
 
 beforeEach(() => {
   count += 1;

@@ -3,8 +3,8 @@
 import { readFileSync } from 'node:fs';
 import { expect } from 'vitest';
 import { parseBoard } from '../../../../firmware/config/board-file.ts';
-import { ConfigError } from '../../../../firmware/settings/config-error.ts';
 import { type BoardRole, shippedBoardFile } from '../../../../firmware/settings/default-boards.ts';
+import { refusalOf } from '../complaint.ts';
 
 export const SHIPPED = ['robot-uno', 'robot-uno-ina219', 'robot-pi', 'pad-uno', 'pad-pi'] as const;
 
@@ -13,13 +13,7 @@ export function shippedText(name: (typeof SHIPPED)[number]): string {
 }
 
 export function complaint(text: string, role: BoardRole): string {
-  try {
-    parseBoard(text, 'b.yaml', role);
-  } catch (error) {
-    expect(error).toBeInstanceOf(ConfigError);
-    return (error as Error).message;
-  }
-  return 'nothing';
+  return refusalOf(() => parseBoard(text, 'b.yaml', role));
 }
 
 /** Each change of a shipped file with all that is said of it; `from -> to`, or text to add at the end. */

@@ -1,18 +1,12 @@
 // Robots and pads of the user's own in swarm.yaml: what comes out, and all that is said of mistakes.
 
-import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { loadSwarm } from '../../../../firmware/config/load.ts';
-import { complaints, withLines } from '../complaint.ts';
+import { complaints, type Lines, transcript, withLines } from '../complaint.ts';
 
-const { about, complaint, folder } = complaints();
+const { about, complaint, load, folder } = complaints();
 
-function boardsOf(changes: Readonly<Record<string, string>>) {
-  const file = join(folder, 'swarm.yaml');
-  writeFileSync(file, withLines(changes));
-  return Object.fromEntries(loadSwarm(file, { env: {} }).boards);
-}
+const boardsOf = (lines: Lines) => Object.fromEntries(load(lines).boards);
 
 test('paths are relative to the swarm file, and %id expands to the member ID', () => {
   const robots = `robots:
@@ -103,11 +97,9 @@ test('each mistake is reported with a fix', () => {
     '{ plug: tasmota, topic: barn, outlet: 0 }',
     '{ plug: tasmota, topic: barn, broker: localhost }',
   ];
-  const reported = [
-    ...robots.map((entry) => `${entry}${about(`robots: [{ id: r1, board: ${entry} }]`)}`),
-    ...pads.map((entry) => `${entry}${about(`pads: [{ id: p1, board: ${entry} }]`)}`),
-  ];
-  expect(`\n${reported.join('')}`).toMatchInlineSnapshot(`
+  const inRobots = transcript(robots, (entry) => about(`robots: [{ id: r1, board: ${entry} }]`));
+  const inPads = transcript(pads, (entry) => about(`pads: [{ id: p1, board: ${entry} }]`));
+  expect(inRobots.trimEnd() + inPads).toMatchInlineSnapshot(`
     "
     { program: python3 ./drive.py }
     swarm.yaml:5:38: robots.0.board.program must be a list, but is the string 'python3 ./drive.py'; for example, use program: [python3, ./drive.py]
@@ -172,19 +164,15 @@ test('a smart plug needs a broker setting if the radio has no MQTT link', () => 
     radio: 'radio: { serial: { driver: transparent, path: /dev/ttyUSB0 } }',
     pads: 'pads: [{ id: p1, board: { plug: shelly, topic: barn } }]',
   });
-  expect(complaint(text)).toMatchInlineSnapshot(`
-    "
-    swarm.yaml:8:33: a smart plug needs an MQTT broker, and radio has no MQTT link; add the plug's broker to the pad's board setting, for example broker: mqtt://localhost:1883
-    "
-  `);
+  expect(complaint(text)).toMatchInlineSnapshot(
+    `"swarm.yaml:8:33: a smart plug needs an MQTT broker, and radio has no MQTT link; add the plug's broker to the pad's board setting, for example broker: mqtt://localhost:1883"`,
+  );
 });
 
 test('a pad without a controller cannot have a smart plug', () => {
   expect(
     about('pads: [{ id: p1, guard: robots, board: { plug: shelly, topic: barn } }]'),
-  ).toMatchInlineSnapshot(`
-    "
-    swarm.yaml:8:40: pad p1 has guard: robots, so it has no controller to operate its hardware; set board: virtual or guard: controller
-    "
-  `);
+  ).toMatchInlineSnapshot(
+    `"swarm.yaml:8:40: pad p1 has guard: robots, so it has no controller to operate its hardware; set board: virtual or guard: controller"`,
+  );
 });

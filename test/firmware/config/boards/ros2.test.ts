@@ -1,30 +1,20 @@
 // The dock poses, the dock type and the waiting pose of a ROS 2 robot in swarm.yaml.
 
-import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { loadSwarm } from '../../../../firmware/config/load.ts';
-import { complaints, withLines } from '../complaint.ts';
+import { complaints, type Lines, transcript } from '../complaint.ts';
 
-const { complaint, folder } = complaints();
+const { errorOf, load } = complaints();
 
 const POSE = '{ x: 2.5, y: -1, yaw: 1.57 }';
 const WAITING = 'waitingPose: { x: 0, y: 2, yaw: 0 }';
 
-function swarmWith(settings: string, timing = ''): string {
-  const robots = `robots: [{ id: r1, board: { ros2: "ws://localhost:9090", ${settings} } }]`;
-  return withLines({ robots, timing });
-}
-
-function load(settings: string) {
-  const file = join(folder, 'swarm.yaml');
-  writeFileSync(file, swarmWith(settings));
-  return loadSwarm(file, { env: {} });
-}
+const robotWith = (settings: string): Lines => ({
+  robots: `robots: [{ id: r1, board: { ros2: "ws://localhost:9090", ${settings} } }]`,
+});
 
 test('the settings reach the board', () => {
   const settings = `dockPoses: { p1: ${POSE} }, dockType: wall, detectDocking: false, ${WAITING}`;
-  expect(load(settings).boards.get('r1')).toMatchObject({
+  expect(load(robotWith(settings)).boards.get('r1')).toMatchObject({
     dockPoses: { p1: { x: 2.5, y: -1, yaw: 1.57 } },
     dockType: 'wall',
     detectDocking: false,
@@ -37,7 +27,7 @@ test.each([
   [WAITING, 20_000],
   [`${WAITING}, leaveMs: 12000`, 12_000],
 ])('with %s, leaveMs is %i and the lease follows it', (settings, leaveMs) => {
-  const { boards, timing } = load(settings);
+  const { boards, timing } = load(robotWith(settings));
   expect(boards.get('r1')).toMatchObject({ leaveMs });
   expect(timing.leaseMs).toBeGreaterThan(2 * leaveMs);
 });
@@ -56,9 +46,9 @@ test('each mistake is reported with its location and a fix', () => {
     'dockType: ""',
     'detectDocking: never',
   ];
-  const errors = mistakes.map((settings) => `${settings}${complaint(swarmWith(settings))}`);
-  const shortLease = complaint(swarmWith(WAITING, 'timing: { leaseMs: 25000 }'));
-  expect(`\n${errors.join('')}a lease of 25 s${shortLease}`).toMatchInlineSnapshot(`
+  const errors = transcript(mistakes, (settings) => errorOf(robotWith(settings)));
+  const shortLease = errorOf({ ...robotWith(WAITING), timing: 'timing: { leaseMs: 25000 }' });
+  expect(`${errors}a lease of 25 s\n${shortLease}\n`).toMatchInlineSnapshot(`
     "
     dockPoses: { p9: { x: 2.5, y: -1, yaw: 1.57 } }
     swarm.yaml:5:75: unknown pad 'p9'; list each dock pose under one of these pad IDs: p1
@@ -99,11 +89,7 @@ const boardAt = (x: number, yaw = 0): string =>
 const pair = (first: string, second: string): string =>
   `[{ id: r1, board: ${first} }, { id: r2, board: ${second} }]`;
 
-function warningsOf(robots: string): readonly string[] {
-  const file = join(folder, 'swarm.yaml');
-  writeFileSync(file, withLines({ robots: `robots: ${robots}`, timing: '' }));
-  return loadSwarm(file, { env: {} }).warnings ?? [];
-}
+const warningsOf = (robots: string) => load({ robots: `robots: ${robots}` }).warnings ?? [];
 
 test.each([
   ['with different headings', pair(boardAt(0), boardAt(0, 3))],

@@ -3,13 +3,12 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { loadSwarm } from '../../../../firmware/config/load.ts';
 import { defaultBoardFile } from '../../../../firmware/settings/default-boards.ts';
 import { boardWarnings } from '../../../../tools/doctor/checked-swarm.ts';
-import { complaints, withLines } from '../complaint.ts';
+import { complaints, transcript } from '../complaint.ts';
 import { shippedText } from './complaints.ts';
 
-const { about, complaint, folder } = complaints();
+const { about, errorOf, load, folder } = complaints();
 
 const boards = join(folder, 'boards');
 
@@ -26,12 +25,7 @@ const robots = (...entries: string[]) =>
   `robots: [${entries.map((entry, index) => `{ id: r${index + 1}, board: ${entry} }`).join(', ')}]`;
 const pad = (entry: string) => `pads: [{ id: p1, board: ${entry} }]`;
 
-function load(changes: Readonly<Record<string, string>>, set: string[] = []) {
-  const file = join(folder, 'swarm.yaml');
-  writeFileSync(file, withLines(changes));
-  return loadSwarm(file, { set, env: {} });
-}
-
+const withFile = (name: string) => `{ johnny-five: firmata, port: /dev/x, file: ${name} }`;
 const UNO = '{ johnny-five: firmata, port: /dev/ttyACM0 }';
 const SHUTTLE = '{ johnny-five: firmata, port: /dev/roost-%id, file: boards/r1.yaml }';
 
@@ -92,23 +86,17 @@ describe('a loaded board', () => {
     expect(load({ robots: robots(entry) }).timing.leaseMs).toBe(2000);
     put('r1.yaml', shippedText('robot-uno').replace('leaveMs: 800', 'leaveMs: 1000'));
     expect(load({ robots: robots(entry) }).timing.leaseMs).toBe(3000);
-    expect(about(robots(UNO, entry), ['timing.leaseMs=2000'])).toMatchInlineSnapshot(`
-      "
-      --set timing.leaseMs=2000: leaseMs (2000) is too short for a robot that takes 1000 ms to leave the pad (drive.leaveMs in boards/r1.yaml); set leaseMs to more than 2000
-      "
-    `);
+    expect(about(robots(UNO, entry), ['timing.leaseMs=2000'])).toMatchInlineSnapshot(
+      `"--set timing.leaseMs=2000: leaseMs (2000) is too short for a robot that takes 1000 ms to leave the pad (drive.leaveMs in boards/r1.yaml); set leaseMs to more than 2000"`,
+    );
     expect(
-      complaint(withLines({ robots: robots(entry), x: 'timing: { leaseMs: 1700 }' })),
-    ).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:8:20: leaseMs (1700) is too short for a robot that takes 1000 ms to leave the pad (drive.leaveMs in boards/r1.yaml); set leaseMs to more than 2000
-      "
-    `);
-    expect(about(robots(UNO), ['timing.leaseMs=1600'])).toMatchInlineSnapshot(`
-      "
-      --set timing.leaseMs=1600: leaseMs (1600) is too short for a robot that takes 800 ms to leave the pad (drive.leaveMs in the default board file); set leaseMs to more than 1600
-      "
-    `);
+      errorOf({ robots: robots(entry), x: 'timing: { leaseMs: 1700 }' }),
+    ).toMatchInlineSnapshot(
+      `"swarm.yaml:8:20: leaseMs (1700) is too short for a robot that takes 1000 ms to leave the pad (drive.leaveMs in boards/r1.yaml); set leaseMs to more than 2000"`,
+    );
+    expect(about(robots(UNO), ['timing.leaseMs=1600'])).toMatchInlineSnapshot(
+      `"--set timing.leaseMs=1600: leaseMs (1600) is too short for a robot that takes 800 ms to leave the pad (drive.leaveMs in the default board file); set leaseMs to more than 1600"`,
+    );
   });
 });
 
@@ -128,8 +116,7 @@ describe('mistakes', () => {
       '{ johnny-five: firmata, port: "" }',
       'firmata',
     ];
-    const reported = entries.map((entry) => `${entry}${about(pad(entry))}`);
-    expect(`\n${reported.join('')}`).toMatchInlineSnapshot(`
+    expect(transcript(entries, (entry) => about(pad(entry)))).toMatchInlineSnapshot(`
       "
       {}
       swarm.yaml:8:25: invalid value for pads.0.board: {}; use virtual, { johnny-five: firmata, port: /dev/ttyACM0 } or { program: [python3, ./drive.py] }
@@ -161,54 +148,20 @@ describe('mistakes', () => {
     `);
   });
 
-  test('--set rejects hardware settings on a virtual board', () => {
-    expect(about(pad('virtual'), ['pads.p1.board.port=/dev/x'])).toMatchInlineSnapshot(`
-      "
-      --set pads.p1.board.port=/dev/x: pads.0.board.port: port does not apply to a virtual board; remove it
-      "
-    `);
-    expect(about(pad('virtual'), ['pads.p1.board.johnny-five=gpio'])).toMatchInlineSnapshot(`
-      "
-      --set pads.p1.board.johnny-five=gpio: pads.0.board.johnny-five: johnny-five cannot be combined with virtual; remove one of them
-      "
-    `);
-    expect(about(pad(UNO), ['pads.p1.board.file=nowhere.yaml'])).toMatchInlineSnapshot(`
-      "
-      --set pads.p1.board.file=nowhere.yaml: nowhere.yaml: file not found; correct the path, or remove the file setting to use the default wiring
-      "
-    `);
-  });
-
-  test('an unreadable board file is reported', () => {
-    const file = (name: string) => `{ johnny-five: firmata, port: /dev/x, file: ${name} }`;
-    expect(about(robots(file('./boards/%id.yml'), file('./boards')))).toMatchInlineSnapshot(`
-      "
-      swarm.yaml has 2 problems
-        swarm.yaml:5:71: boards/r1.yml: file not found; correct the path, or remove the file setting to use the default wiring
-        swarm.yaml:5:154: boards: expected a file, but found a directory; specify a board file, for example robot-uno.yaml
-      "
-    `);
-  });
-
-  test('a board file for another role or model is rejected', () => {
-    const file = (name: string) => `{ johnny-five: firmata, port: /dev/x, file: ./boards/${name} }`;
-    expect(about(robots(file('p1.yaml'), file('pi.yaml')))).toMatchInlineSnapshot(`
-      "
-      swarm.yaml has 2 problems
-        swarm.yaml:5:71: boards/p1.yaml is a board file for a pad, but this member is a robot; use a file that contains board: robot
-        swarm.yaml:5:154: boards/pi.yaml is a board file for a Raspberry Pi (model: pi); set johnny-five: gpio, or use a different board file
-      "
-    `);
-    expect(about(pad(file('r1.yaml')))).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:8:69: boards/r1.yaml is a board file for a robot, but this member is a pad; use a file that contains board: pad
-      "
-    `);
-    expect(about(pad('{ johnny-five: gpio, file: ./boards/p1.yaml }'))).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:8:52: boards/p1.yaml is a board file for an Arduino Uno (model: uno); set johnny-five: firmata, or use a different board file
-      "
-    `);
+  test.each<[string, string, ...string[]]>([
+    ['a port for a virtual board', pad('virtual'), 'pads.p1.board.port=/dev/x'],
+    ['pins for a virtual board', pad('virtual'), 'pads.p1.board.johnny-five=gpio'],
+    ['a missing board file in --set', pad(UNO), 'pads.p1.board.file=nowhere.yaml'],
+    ['an unreadable board file', robots(withFile('./boards/%id.yml'), withFile('./boards'))],
+    [
+      "a robot with a pad's or a Pi's file",
+      robots(withFile('./boards/p1.yaml'), withFile('./boards/pi.yaml')),
+    ],
+    ["a pad with a robot's file", pad(withFile('./boards/r1.yaml'))],
+    ["a Pi with an Arduino's file", pad('{ johnny-five: gpio, file: ./boards/p1.yaml }')],
+    ['a board for a pad without a controller', `pads: [{ id: p1, guard: robots, board: ${UNO} }]`],
+  ])('%s is refused', (_, line, ...set) => {
+    expect(about(line, set)).toMatchSnapshot();
   });
 
   test('errors in all files are reported together, and only once for a shared file', () => {
@@ -216,17 +169,13 @@ describe('mistakes', () => {
     put('p1.yaml', shippedText('pad-uno').replace('deadMan: {', 'deadman: {'));
     const entry = '{ johnny-five: firmata, port: /dev/x, file: ./boards/r1.yaml }';
     const pads = pad('{ johnny-five: firmata, prt: /dev/x, file: ./boards/p1.yaml }');
-    expect(
-      complaint(withLines({ robots: robots(entry, entry), pads, zone: 'zone: 3' })),
-    ).toMatchInlineSnapshot(`
-      "
-      swarm.yaml with boards/r1.yaml and boards/p1.yaml has 5 problems
+    expect(errorOf({ robots: robots(entry, entry), pads, zone: 'zone: 3' })).toMatchInlineSnapshot(`
+      "swarm.yaml with boards/r1.yaml and boards/p1.yaml has 5 problems
         swarm.yaml:2:7: zone must be a string, but is the number 3; put the value in quotes: zone: "3"
         swarm.yaml:6:49: unknown setting 'prt' in pads.0.board; did you mean 'port'?
         boards/r1.yaml:17:15: battery.capacityAh must be greater than 0, but is 0; use a higher value
         boards/r1.yaml:20:14: dock.pin is D0, the serial connection to the computer; use one of D2, D3, D8, D9, D10, D11, D12, A1, A2, A3, A4, A5
-        boards/p1.yaml:30:1: unknown setting 'deadman'; did you mean 'deadMan'?
-      "
+        boards/p1.yaml:30:1: unknown setting 'deadman'; did you mean 'deadMan'?"
     `);
   });
 
@@ -234,31 +183,19 @@ describe('mistakes', () => {
     put('r1.yaml', shippedText('robot-uno').replace('model: uno', 'model: due'));
     expect(
       about(robots('{ johnny-five: firmata, port: /dev/x, file: ./boards/r1.yaml }')),
-    ).toMatchInlineSnapshot(`
-      "
-      boards/r1.yaml:9:8: invalid value for model: 'due'; use one of: uno, nano, pi
-      "
-    `);
+    ).toMatchInlineSnapshot(
+      `"boards/r1.yaml:9:8: invalid value for model: 'due'; use one of: uno, nano, pi"`,
+    );
   });
 
   test('a radio and a board on the same port are rejected', () => {
     const radio = 'radio: { serial: { driver: transparent, path: ./ports/%id } }';
     const entry = '{ johnny-five: firmata, port: ./ports/r1 }';
     expect(
-      complaint(withLines({ radio, robots: robots(entry, entry) })).replaceAll(folder, ''),
-    ).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:5:57: ports/r1 is also the port of the radio module; use the port that the Arduino is plugged into (roost doctor lists the serial ports)
-      "
-    `);
-  });
-
-  test('a board for a pad without a controller is rejected', () => {
-    expect(about(`pads: [{ id: p1, guard: robots, board: ${UNO} }]`)).toMatchInlineSnapshot(`
-      "
-      swarm.yaml:8:40: pad p1 has guard: robots, so it has no controller to operate its hardware; set board: virtual or guard: controller
-      "
-    `);
+      errorOf({ radio, robots: robots(entry, entry) }).replaceAll(folder, ''),
+    ).toMatchInlineSnapshot(
+      `"swarm.yaml:5:57: ports/r1 is also the port of the radio module; use the port that the Arduino is plugged into (roost doctor lists the serial ports)"`,
+    );
   });
 });
 

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { loadZones } from '../../../../firmware/config/load.ts';
 import { complaints, withLines } from '../../config/complaint.ts';
 
-const { about, complaint, folder } = complaints();
+const { about, errorOf, folder } = complaints();
 
 function load(changes: Readonly<Record<string, string>>) {
   const file = join(folder, 'udp.yaml');
@@ -62,7 +62,7 @@ describe('a UDP link', () => {
     ['an id that is no host name', 'robots: [{ id: r_1, board: virtual }]'],
     ['identical robots', 'robots: 3'],
   ])('is refused with %s', (_, robots) => {
-    const message = complaint(withLines({ radio: 'radio: { udp: "%id.test:7440" }', robots }));
+    const message = errorOf({ radio: 'radio: { udp: "%id.test:7440" }', robots });
     expect(message).not.toBe('nothing');
     expect(message).toMatchSnapshot();
   });
