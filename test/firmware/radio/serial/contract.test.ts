@@ -10,6 +10,7 @@ import { type Air, radioContract } from '../../../contracts/radio.ts';
 import { FakeReyax, FakeXbee } from './fake-commanded.ts';
 import { type FakeModule, FakePlug } from './fake-port.ts';
 import { FakeEther, FakePlain } from './fake-transparent.ts';
+import { configOf } from './rig.ts';
 
 /** A radio that takes next to no time, so that only the drivers are looked at. */
 const QUICK: SharedProfile = {
@@ -27,7 +28,7 @@ const QUICK: SharedProfile = {
   sensitivityDbm: -111,
 };
 
-const AT = { path: '/dev/ttyFAKE', baud: 1_000_000 };
+const AT = { baud: 1_000_000 };
 
 /**
  * Real time without the machine's stalls. At this speed, the transmit queue would drop a frame as
@@ -128,38 +129,21 @@ function paced(
 
 radioContract('a transparent module', async () => {
   const ether = new FakeEther();
-  const config: SerialConfig = {
-    ...AT,
-    driver: 'transparent',
-    module: { kind: 'plain' },
-    auxLine: null,
-  };
-  return airOf(config, () => new FakePlain(ether));
+  return airOf(configOf('plain', AT), () => new FakePlain(ether));
 });
 
 radioContract('a transparent module that echoes', async () => {
   const ether = new FakeEther();
-  const config: SerialConfig = {
-    ...AT,
-    driver: 'transparent',
-    module: { kind: 'plain' },
-    auxLine: 'cts',
-  };
-  return airOf(config, () => {
-    const module = new FakePlain(ether);
-    module.hasEcho = true;
-    return module;
-  });
+  const config = configOf('plain', { ...AT, lines: { aux: 'cts' } });
+  return airOf(config, () => Object.assign(new FakePlain(ether), { hasEcho: true }));
 });
 
 radioContract('a REYAX module', async () => {
   const ether = new FakeEther<string>();
-  const module = { address: null, network: null, frequencyMhz: null, lora: null, powerDbm: null };
-  return airOf({ ...AT, driver: 'reyax', module }, () => new FakeReyax(ether));
+  return airOf(configOf('reyax', AT), () => new FakeReyax(ether));
 });
 
 radioContract('an XBee', async () => {
   const ether = new FakeEther();
-  const module = { channel: null, network: null, address: null, powerLevel: null };
-  return airOf({ ...AT, driver: 'xbee', module }, () => new FakeXbee(ether));
+  return airOf(configOf('xbee', AT), () => new FakeXbee(ether));
 });

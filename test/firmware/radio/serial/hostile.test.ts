@@ -6,48 +6,27 @@ import type { SerialConfig } from '../../../../firmware/radio/serial/modules.ts'
 import { FakeReyax, FakeXbee } from './fake-commanded.ts';
 import type { FakeModule } from './fake-port.ts';
 import { ascii, FakeEbyte, FakeEther, FakeHc12, FakePlain } from './fake-transparent.ts';
-import { rigOn } from './rig.ts';
+import { configOf, rigOn } from './rig.ts';
 
-const AT = { path: '/dev/ttyFAKE', baud: 9600 };
-const noLora = { address: 4, network: 3, frequencyMhz: 868, lora: null, powerDbm: 5 };
-const e22 = { channel: 3, network: 1, address: 2, airRate: 4800, powerDbm: 10, listen: true };
+const SET = { set: 'rts' } as const;
+const E22 = { channel: 3, network: 1, address: 2, airRate: 4800, powerDbm: 10, listen: true };
+const REYAX = { baud: 9600, address: 4, network: 3, frequencyMhz: 868, powerDbm: 5 };
+const XBEE = { baud: 9600, channel: 12, network: 5, address: 1, powerLevel: 2 };
 
 const families: [name: string, config: SerialConfig, make: () => FakeModule][] = [
-  [
-    'a plain module',
-    { ...AT, driver: 'transparent', module: { kind: 'plain' }, auxLine: null },
-    () => new FakePlain(),
-  ],
+  ['a plain module', configOf('plain'), () => new FakePlain()],
   [
     'an HC-12',
-    {
-      ...AT,
-      driver: 'transparent',
-      module: { kind: 'hc12', setLine: 'rts', channel: 4, powerDbm: 5, mode: 'FU3' },
-      auxLine: null,
-    },
+    configOf('hc12', { lines: SET, channel: 4, powerDbm: 5, mode: 'FU3' }),
     () => new FakeHc12(),
   ],
   [
     'an E22',
-    {
-      ...AT,
-      driver: 'transparent',
-      module: { kind: 'e22', setLine: 'rts', ...e22 },
-      auxLine: 'cts',
-    },
+    configOf('e22', { ...E22, lines: { ...SET, aux: 'cts' } }),
     () => new FakeEbyte('e22'),
   ],
-  [
-    'a RYLR module',
-    { ...AT, driver: 'reyax', module: noLora },
-    () => new FakeReyax(new FakeEther()),
-  ],
-  [
-    'an XBee',
-    { ...AT, driver: 'xbee', module: { channel: 12, network: 5, address: 1, powerLevel: 2 } },
-    () => new FakeXbee(new FakeEther()),
-  ],
+  ['a RYLR module', configOf('reyax', REYAX), () => new FakeReyax(new FakeEther())],
+  ['an XBee', configOf('xbee', XBEE), () => new FakeXbee(new FakeEther())],
 ];
 
 /** Bytes at random, and bits of what the modules say. */

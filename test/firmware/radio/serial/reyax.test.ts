@@ -32,6 +32,13 @@ function reyax(settings: Partial<ReyaxSettings> = {}) {
 
 const sends = (module: FakeReyax) => module.commands.filter((line) => line.startsWith('AT+SEND'));
 
+/** A rig whose link is up. */
+async function started(settings?: Parameters<typeof reyax>[0]) {
+  const rig = reyax(settings);
+  await rig.time.pass(1000);
+  return rig;
+}
+
 describe('setting up', () => {
   test('writes only the settings that differ', async () => {
     const lora = { spreadingFactor: 7, bandwidthKhz: 125, codingRate: 1, preambleSymbols: 12 };
@@ -79,26 +86,20 @@ describe('setting up', () => {
     `);
   });
 
-  test('reports a rejected setting, and explains the error code', async () => {
-    const { module, links, time } = reyax({ network: 2 });
-    module.refusal = { to: /NETWORKID=2/, answer: '+ERR=4' };
-    await time.pass(1000);
-    expect(links).toMatchInlineSnapshot(`
-      [
-        "the radio module rejected AT+NETWORKID=2 with +ERR=4 (unknown command)",
-      ]
-    `);
-  });
-
-  test('reports a module that does not respond', async () => {
-    const { module, links, time } = reyax();
-    module.refusal = { to: /.*/, answer: null };
-    await time.pass(10_000);
-    expect(links).toMatchInlineSnapshot(`
-      [
-        "the radio module is not responding to AT at 115200 baud; check that it is a RYLR module and that TX is wired to RX",
-      ]
-    `);
+  test.each([
+    [
+      'a rejected setting, with the meaning of the code',
+      { network: 2 },
+      /NETWORKID=2/,
+      '+ERR=4',
+      1000,
+    ],
+    ['a module that does not respond', {}, /.*/, null, 10_000],
+  ])('reports %s', async (_, settings, to, answer, forMs) => {
+    const { module, links, time } = reyax(settings);
+    module.refusal = { to, answer };
+    await time.pass(forMs);
+    expect(links).toMatchSnapshot();
   });
 
   test('reports a module with a different baud rate', async () => {
@@ -130,8 +131,7 @@ describe('setting up', () => {
 
 describe('in operation', () => {
   test('a frame is sent as text, and is received unchanged', async () => {
-    const { module, said, radio, heard, time } = reyax();
-    await time.pass(1000);
+    const { module, said, radio, heard, time } = await started();
     radio.send(Uint8Array.of(0xff, 0x00, 0x0d, 0x0a));
     expect(sends(module)).toEqual(['AT+SEND=0,6,_wANCg']);
     await time.pass(1);
@@ -141,8 +141,7 @@ describe('in operation', () => {
   });
 
   test('frames up to 180 bytes fit into the 240 characters of a command', async () => {
-    const { module, radio, time } = reyax();
-    await time.pass(1000);
+    const { module, radio } = await started();
     expect(radio.mtuBytes).toBe(180);
     radio.send(new Uint8Array(180).fill(0xff));
     expect(sends(module)[0]).toMatch(/^AT\+SEND=0,240,_{240}$/);
@@ -152,8 +151,7 @@ describe('in operation', () => {
   const QUESTION = ascii('+RCV=1,2,AQ,-40,10\r\n');
 
   test('one command at a time: the next frame waits for +OK', async () => {
-    const { module, radio, time } = reyax();
-    await time.pass(1000);
+    const { module, radio, time } = await started();
     module.refusal = { to: /SEND/, answer: null };
     radio.send(Uint8Array.of(1));
     module.toHost(QUESTION);
@@ -167,8 +165,7 @@ describe('in operation', () => {
   });
 
   test('an immediate +OK does not release the next frame before the air time is over', async () => {
-    const { module, radio, time } = reyax();
-    await time.pass(1000);
+    const { module, radio, time } = await started();
     radio.send(Uint8Array.of(1));
     module.toHost(QUESTION);
     await time.pass(1);
@@ -180,8 +177,7 @@ describe('in operation', () => {
   });
 
   test('+ERR ends a transmission, and a repeated error is reported once', async () => {
-    const { module, radio, notices, time } = reyax();
-    await time.pass(1000);
+    const { module, radio, notices, time } = await started();
     module.refusal = { to: /SEND/, answer: '+ERR=17' };
     for (let i = 0; i < 4; i++) {
       radio.send(Uint8Array.of(i));
@@ -202,8 +198,7 @@ describe('in operation', () => {
   });
 
   test('a module that restarts is reconfigured', async () => {
-    const { module, links, time } = reyax({ address: 5 });
-    await time.pass(1000);
+    const { module, links, time } = await started({ address: 5 });
     module.settings.set('ADDRESS', '0');
     module.toHost(ascii('+READY\r\n'));
     expect(links.at(-1)).toMatchInlineSnapshot(
@@ -214,8 +209,7 @@ describe('in operation', () => {
   });
 
   test('a module that stops responding is detected', async () => {
-    const { module, radio, links, time } = reyax();
-    await time.pass(1000);
+    const { module, radio, links, time } = await started();
     module.refusal = { to: /.*/, answer: null };
     for (let i = 0; i < 6; i++) {
       radio.send(Uint8Array.of(i));
@@ -235,8 +229,7 @@ describe('in operation', () => {
     ['a length that no frame has', '+RCV=1,1,A,-40,10'],
     ['nothing', '+RCV=1,0,,-40,10'],
   ])('%s is dropped', async (_name, line) => {
-    const { module, heard, drops, time } = reyax();
-    await time.pass(1000);
+    const { module, heard, drops } = await started();
     module.toHost(ascii(`${line}\r\n+RCV=1,2,AQ,-40,10\r\n`));
     expect([heard, drops]).toEqual([['01'], ['malformed']]);
   });

@@ -1,8 +1,13 @@
 /** A serial radio on a port in memory and virtual time, with all that it tells. */
 
 import { onTestFinished } from 'vitest';
-import type { SerialConfig } from '../../../../firmware/radio/serial/modules.ts';
+import {
+  type ModuleName,
+  type SerialConfig,
+  selectorOf,
+} from '../../../../firmware/radio/serial/modules.ts';
 import { openSerialRadio, type SerialRadio } from '../../../../firmware/radio/serial/open.ts';
+import { type SerialFile, serialConfigOf } from '../../../../firmware/radio/serial/schema.ts';
 import type { SharedProfile } from '../../../../src/radio/profile.ts';
 import { RADIO_PROFILES } from '../../../../src/radio/profiles.ts';
 import { type FakeModule, FakePlug } from './fake-port.ts';
@@ -24,6 +29,11 @@ interface Rig {
 export const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex');
 export const unhex = (text: string): Uint8Array =>
   Uint8Array.from(Buffer.from(text.replaceAll(' ', ''), 'hex'));
+
+/** The configuration of a module with these settings, as a swarm file states them. */
+export function configOf(name: ModuleName, settings: Partial<SerialFile> = {}): SerialConfig {
+  return serialConfigOf({ ...selectorOf(name), path: '/dev/ttyFAKE', ...settings });
+}
 
 export function rigOn(
   config: SerialConfig,

@@ -72,22 +72,13 @@ function linkOn(
     onUp: () => report('up'),
     onDown: (reason) => report(`down ${reason}`),
   });
-  return {
-    link,
-    time,
-    plug,
-    module,
-    told: reported,
-    opens,
-    events: () => events!,
-    ended: () => ended,
-  };
+  return { link, time, plug, module, reported, opens, events: () => events!, ended: () => ended };
 }
 
 const waits = (opens: readonly number[]) => opens.slice(1).map((atMs, i) => atMs - opens[i]!);
 
 test('the retry delay grows to its maximum, and the reason is reported once', async () => {
-  const { plug, time, told: reported, opens } = linkOn();
+  const { plug, time, reported, opens } = linkOn();
   plug.unplug();
   await time.pass(20_000);
   expect(waits(opens).slice(0, 8)).toEqual([50, 100, 200, 400, 800, 1600, 2500, 2500]);
@@ -119,7 +110,7 @@ test('retry delays are jittered between half and all of the backoff', async () =
 });
 
 test('a new reason is reported, and so is the same reason after the link was up', async () => {
-  const { plug, time, told: reported } = linkOn();
+  const { plug, time, reported } = linkOn();
   plug.refusal = 'a';
   await time.pass(500);
   plug.refusal = 'b';
@@ -153,26 +144,15 @@ test('a link that was stable is retried sooner than one that failed quickly', as
 
 test('the link closes the port and retries if the module is not ready', async () => {
   const answers: (string | null)[] = ['not yet', 'not yet', null];
-  const { plug, time, told: reported } = linkOn({ ready: async () => answers.shift() ?? null });
+  const { plug, time, reported } = linkOn({ ready: async () => answers.shift() ?? null });
   await time.pass(5000);
   expect(reported).toEqual(['down not yet', 'up']);
   expect(plug.opened).toBe(3);
 });
 
 test('no frames are received or sent during module setup', async () => {
-  let isReady: (error: null) => void = () => {};
-  const {
-    link,
-    module,
-    plug,
-    time,
-    told: reported,
-  } = linkOn({
-    ready: () =>
-      new Promise((resolve) => {
-        isReady = resolve;
-      }),
-  });
+  const { promise, resolve: isReady } = Promise.withResolvers<null>();
+  const { link, module, plug, time, reported } = linkOn({ ready: () => promise });
   await time.pass(10);
   module.toHost(Uint8Array.of(1));
   link.put(Uint8Array.of(9));
@@ -185,17 +165,8 @@ test('no frames are received or sent during module setup', async () => {
 });
 
 test('a port that breaks while the module is set up does not come up', async () => {
-  let isReady: (error: null) => void = () => {};
-  const {
-    plug,
-    time,
-    told: reported,
-  } = linkOn({
-    ready: () =>
-      new Promise((resolve) => {
-        isReady = resolve;
-      }),
-  });
+  const { promise, resolve: isReady } = Promise.withResolvers<null>();
+  const { plug, time, reported } = linkOn({ ready: () => promise });
   await time.pass(10);
   plug.unplug('gone');
   isReady(null);
@@ -204,7 +175,7 @@ test('a port that breaks while the module is set up does not come up', async () 
 });
 
 test('input from a closed session is ignored', async () => {
-  const { plug, time, told: reported, events } = linkOn();
+  const { plug, time, reported, events } = linkOn();
   await time.pass(1);
   const old = events();
   plug.unplug('gone');
@@ -218,7 +189,7 @@ test('input from a closed session is ignored', async () => {
 });
 
 test('an error ends the session once, and closes the port', async () => {
-  const { plug, time, told: reported, events, ended } = linkOn();
+  const { plug, time, reported, events, ended } = linkOn();
   await time.pass(1);
   events().onFailure('it restarted');
   events().onFailure('it restarted again');
@@ -229,7 +200,7 @@ test('an error ends the session once, and closes the port', async () => {
 
 describe('close', () => {
   test('releases the port, reports nothing, and is idempotent', async () => {
-    const { link, plug, time, told: reported } = linkOn();
+    const { link, plug, time, reported } = linkOn();
     await time.pass(1);
     await link.close();
     await link.close();
@@ -239,7 +210,7 @@ describe('close', () => {
   });
 
   test('releases a port that is still being opened', async () => {
-    const { link, plug, time, told: reported } = linkOn();
+    const { link, plug, time, reported } = linkOn();
     await link.close();
     expect(plug.isOpen).toBe(false);
     await time.pass(10_000);
@@ -259,19 +230,8 @@ describe('close', () => {
   });
 
   test('aborts a module setup in progress', async () => {
-    let isReady: (error: null) => void = () => {};
-    const {
-      link,
-      plug,
-      time,
-      ended,
-      told: reported,
-    } = linkOn({
-      ready: () =>
-        new Promise((resolve) => {
-          isReady = resolve;
-        }),
-    });
+    const { promise, resolve: isReady } = Promise.withResolvers<null>();
+    const { link, plug, time, ended, reported } = linkOn({ ready: () => promise });
     await time.pass(1);
     const closing = link.close();
     expect(ended()).toBe(1);
@@ -295,7 +255,7 @@ describe('close', () => {
       if (text.startsWith('down')) void rig.link.close();
     };
     const rig = linkOn({ onReported });
-    const { plug, time, told: reported } = rig;
+    const { plug, time, reported } = rig;
     await time.pass(1);
     plug.unplug('gone');
     plug.plug();

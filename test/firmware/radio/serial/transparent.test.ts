@@ -2,29 +2,27 @@
 
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { SerialConfig } from '../../../../firmware/radio/serial/modules.ts';
 import { Echoes } from '../../../../firmware/radio/serial/transparent.ts';
 import { encodeCobs } from '../../../../src/wire/cobs.ts';
+import type { FakeModule } from './fake-port.ts';
 import { FakeEbyte, FakePlain } from './fake-transparent.ts';
-import { hex, rigOn } from './rig.ts';
+import { configOf, hex, rigOn } from './rig.ts';
 
-type TransparentConfig = Extract<SerialConfig, { driver: 'transparent' }>;
+const PLAIN = configOf('plain');
 
-const PLAIN: TransparentConfig = {
-  driver: 'transparent',
-  path: '/dev/ttyFAKE',
-  baud: 9600,
-  module: { kind: 'plain' },
-  auxLine: null,
-};
+/** A rig whose link is up. */
+async function started(module: FakeModule = new FakePlain(), config = PLAIN) {
+  const rig = rigOn(config, module);
+  await rig.time.pass(1);
+  return { ...rig, module };
+}
 
 /** The room for an answer after each frame: one and a half frame times. */
 const ANSWER_MS = 175;
 const numbered = (i: number) => Uint8Array.of(i, i, i, i);
 
 test('a frame is written only after the air time of the previous frame, and its answer', async () => {
-  const { radio, plug, time } = rigOn(PLAIN, new FakePlain());
-  await time.pass(1);
+  const { radio, plug, time } = await started();
   for (let i = 1; i <= 3; i++) radio.send(numbered(i));
   expect(plug.written.map(hex)).toEqual(['000501010101' + '00']);
   // Seven bytes: 7.3 ms on the UART, 3.1 of silence, and (16 + 7) * 8 bits at 15 kbit/s.
@@ -37,8 +35,7 @@ test('a frame is written only after the air time of the previous frame, and its 
 });
 
 test('the radio accepts frames of at most 254 bytes', async () => {
-  const { radio, plug, time, unsent } = rigOn(PLAIN, new FakePlain());
-  await time.pass(1);
+  const { radio, plug, time, unsent } = await started();
   expect(radio.mtuBytes).toBe(254);
   radio.send(new Uint8Array(255));
   expect([unsent, plug.written.length]).toEqual([['too-long'], 0]);
@@ -50,16 +47,14 @@ test('the radio accepts frames of at most 254 bytes', async () => {
 });
 
 test('an empty frame is ignored', async () => {
-  const { radio, plug, time, unsent } = rigOn(PLAIN, new FakePlain());
-  await time.pass(1);
+  const { radio, plug, time, unsent } = await started();
   radio.send(new Uint8Array(0));
   await time.pass(100);
   expect([plug.written, unsent]).toEqual([[], []]);
 });
 
 test('frames that are queued when the port fails are not sent after reconnecting', async () => {
-  const { radio, plug, time, links } = rigOn(PLAIN, new FakePlain());
-  await time.pass(1);
+  const { radio, plug, time, links } = await started();
   for (let i = 1; i <= 5; i++) radio.send(numbered(i));
   plug.unplug();
   for (let i = 6; i <= 9; i++) radio.send(numbered(i));
@@ -78,9 +73,7 @@ test('frames that are queued when the port fails are not sent after reconnecting
 });
 
 test('a partial frame is not carried over to the next connection', async () => {
-  const module = new FakePlain();
-  const { plug, time, heard, drops } = rigOn(PLAIN, module);
-  await time.pass(1);
+  const { module, plug, time, heard, drops } = await started();
   module.toHost(Uint8Array.of(0, 5, 1, 2));
   plug.unplug();
   plug.plug();
@@ -113,8 +106,7 @@ describe('reports', () => {
   });
 
   test('have lower priority than coordination frames', async () => {
-    const { radio, plug, time } = rigOn(PLAIN, new FakePlain());
-    await time.pass(1);
+    const { radio, plug, time } = await started();
     radio.send(numbered(1));
     radio.setReports(() => numbered(9));
     radio.send(numbered(2));
@@ -123,8 +115,7 @@ describe('reports', () => {
   });
 
   test('that are too long are dropped', async () => {
-    const { radio, plug, time, unsent } = rigOn(PLAIN, new FakePlain());
-    await time.pass(1);
+    const { radio, plug, time, unsent } = await started();
     radio.setReports((priority) => (priority === 'routine' ? new Uint8Array(300) : null));
     await time.pass(10_000);
     expect([plug.written.length, unsent]).toEqual([0, ['too-long']]);
@@ -135,8 +126,7 @@ describe('echoes', () => {
   test('are dropped once, and counted', async () => {
     const module = new FakePlain();
     module.hasEcho = true;
-    const { radio, time, heard, drops } = rigOn(PLAIN, module);
-    await time.pass(1);
+    const { radio, heard, drops } = await started(module);
     radio.send(numbered(1));
     expect([heard, drops]).toEqual([[], ['echo']]);
     module.toHost(encodeCobs(numbered(1)));
@@ -155,9 +145,7 @@ describe('echoes', () => {
   });
 
   test('are not searched for in data that is longer than any frame', async () => {
-    const module = new FakePlain();
-    const { radio, time, heard, drops } = rigOn(PLAIN, module);
-    await time.pass(1);
+    const { module, radio, heard, drops } = await started();
     radio.send(numbered(1));
     // Fits between two zeros, and is 257 bytes when unstuffed.
     const block = [129, ...new Uint8Array(128).fill(7)];
@@ -173,25 +161,11 @@ describe('echoes', () => {
 });
 
 describe('AUX', () => {
-  const E22: TransparentConfig = {
-    ...PLAIN,
-    auxLine: 'cts',
-    module: {
-      kind: 'e22',
-      setLine: null,
-      channel: null,
-      network: null,
-      address: null,
-      airRate: null,
-      powerDbm: null,
-      listen: null,
-    },
-  };
+  const E22 = configOf('e22', { lines: { aux: 'cts' } });
 
   test('holds the next frame back while the module is busy', async () => {
     const module = new FakeEbyte('e22');
-    const { radio, plug, time } = rigOn(E22, module);
-    await time.pass(1);
+    const { radio, plug, time } = await started(module, E22);
     module.isBusy = true;
     radio.send(numbered(1));
     radio.send(numbered(2));
@@ -204,8 +178,7 @@ describe('AUX', () => {
   });
 
   test('that is high immediately releases no frame before the air time is over', async () => {
-    const { radio, plug, time } = rigOn(E22, new FakeEbyte('e22'));
-    await time.pass(1);
+    const { radio, plug, time } = await started(new FakeEbyte('e22'), E22);
     radio.send(numbered(1));
     radio.send(numbered(2));
     await time.pass(20 + ANSWER_MS);
@@ -217,8 +190,7 @@ describe('AUX', () => {
   test('that stays low does not silence the member', async () => {
     const module = new FakeEbyte('e22');
     module.isBusy = true;
-    const { radio, plug, time } = rigOn(E22, module);
-    await time.pass(1);
+    const { radio, plug, time } = await started(module, E22);
     radio.send(numbered(1));
     await time.pass(8000);
     radio.send(numbered(2));
@@ -241,9 +213,7 @@ describe('bytes without frames', () => {
   const noise = () => Uint8Array.from({ length: 50 }, (_, i) => (i % 200) + 1);
 
   test('are reported once, and again after a valid frame', async () => {
-    const module = new FakePlain();
-    const { time, notices, heard } = rigOn(PLAIN, module);
-    await time.pass(1);
+    const { module, time, notices, heard } = await started();
     for (let i = 0; i < 30; i++) {
       module.toHost(noise());
       await time.pass(1000);
@@ -263,9 +233,7 @@ describe('bytes without frames', () => {
   });
 
   test('are not reported for a short burst or a slow trickle', async () => {
-    const module = new FakePlain();
-    const { time, notices } = rigOn(PLAIN, module);
-    await time.pass(1);
+    const { module, time, notices } = await started();
     for (let i = 0; i < 100; i++) {
       module.toHost(noise());
       await time.pass(90);

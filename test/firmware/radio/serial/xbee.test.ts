@@ -28,15 +28,21 @@ function xbee(settings: Partial<XbeeSettings> = {}, { baud = 9600, apiMode = 2 }
   return { module, air, ...rigOn(at(settings, baud), module, { profile: RADIO_PROFILES.xbee }) };
 }
 
+/** A rig whose link is up. */
+async function started(settings?: Parameters<typeof xbee>[0]) {
+  const rig = xbee(settings);
+  await rig.time.pass(1000);
+  return rig;
+}
+
 describe('setting up', () => {
   test('changes only the settings that differ, and writes nothing to flash', async () => {
-    const { module, links, time } = xbee({
+    const { module, links } = await started({
       channel: 15,
       network: 0x1234,
       address: 2,
       powerLevel: 4,
     });
-    await time.pass(1000);
     expect(links).toEqual(['up']);
     expect(module.changed).toEqual(['CH', 'ID', 'MY']);
     expect(module.settings.get('ID')).toBe(0x1234);
@@ -84,44 +90,21 @@ describe('setting up', () => {
     `);
   });
 
-  test('reports a module that does not respond', async () => {
+  test.each([
+    ['nothing', null, 60_000],
+    ['unreadable data', Uint8Array.from({ length: 50 }, (_, i) => 0x7a + (i % 10)), 20_000],
+    ['unreadable data without a start delimiter', Uint8Array.of(0x55, 0x81, 0xf0), 20_000],
+  ])('reports a module that sends %s', async (_, answer, forMs) => {
     const { module, links, time } = xbee();
-    module.hear = () => {};
-    await time.pass(60_000);
-    expect(links).toMatchInlineSnapshot(`
-      [
-        "the radio module is not responding at 9600 baud; check that it is an XBee and that DOUT is wired to RX",
-      ]
-    `);
-  });
-
-  test('reports a module that sends unreadable data', async () => {
-    const { module, links, time } = xbee();
-    module.hear = () => module.toHost(Uint8Array.from({ length: 50 }, (_, i) => 0x7a + (i % 10)));
-    await time.pass(20_000);
-    expect(links).toMatchInlineSnapshot(`
-      [
-        "the radio module is sending unreadable data; check the baud rate",
-      ]
-    `);
-  });
-
-  test('reports unreadable data even if it contains no start delimiter', async () => {
-    const { module, links, time } = xbee();
-    module.hear = () => module.toHost(Uint8Array.of(0x55, 0x81, 0xf0));
-    await time.pass(20_000);
-    expect(links).toMatchInlineSnapshot(`
-      [
-        "the radio module is sending unreadable data; check the baud rate",
-      ]
-    `);
+    module.hear = () => void (answer && module.toHost(answer));
+    await time.pass(forMs);
+    expect(links).toMatchSnapshot();
   });
 });
 
 describe('in operation', () => {
   test('a frame is broadcast as in the example in the user guide', async () => {
-    const { plug, radio, time } = xbee();
-    await time.pass(1000);
+    const { plug, radio } = await started();
     const before = plug.written.length;
     radio.send(Uint8Array.from(Buffer.from('Broadcast')));
     // The guide's frame has id 0 and the checksum 6D; ours has an id, to get the status.
@@ -146,16 +129,14 @@ describe('in operation', () => {
   });
 
   test('the radio has an MTU of 100 bytes', async () => {
-    const { radio, time, unsent } = xbee();
-    await time.pass(1000);
+    const { radio, unsent } = await started();
     expect(radio.mtuBytes).toBe(100);
     radio.send(new Uint8Array(101));
     expect(unsent).toEqual(['too-long']);
   });
 
   test('the next frame waits for the status of the one before it', async () => {
-    const { module, radio, air, plug, time } = xbee();
-    await time.pass(1000);
+    const { module, radio, air, plug, time } = await started();
     module.status = null;
     radio.send(Uint8Array.of(1));
     // An answer waits only for the module.
@@ -175,8 +156,7 @@ describe('in operation', () => {
   });
 
   test('a repeated send failure with the same reason is reported once', async () => {
-    const { module, radio, notices, time } = xbee();
-    await time.pass(1000);
+    const { module, radio, notices, time } = await started();
     module.status = 2;
     for (let i = 0; i < 3; i++) {
       radio.send(Uint8Array.of(i));
@@ -195,8 +175,7 @@ describe('in operation', () => {
   });
 
   test('a module that restarts is reconfigured', async () => {
-    const { module, links, time } = xbee({ channel: 20 });
-    await time.pass(1000);
+    const { module, links, time } = await started({ channel: 20 });
     module.settings.set('CH', 12);
     module.sendFrame([0x8a, 0x00]);
     expect(links.at(-1)).toMatchInlineSnapshot(
@@ -207,16 +186,14 @@ describe('in operation', () => {
   });
 
   test('any other modem status is ignored', async () => {
-    const { module, links, time } = xbee();
-    await time.pass(1000);
+    const { module, links } = await started();
     for (const status of [0x02, 0x03, 0x06]) module.sendFrame([0x8a, status]);
     module.sendFrame([0x8a]);
     expect(links).toEqual(['up']);
   });
 
   test('a module that stops responding is detected', async () => {
-    const { module, radio, links, time } = xbee();
-    await time.pass(1000);
+    const { module, radio, links, time } = await started();
     module.hear = () => {};
     for (let i = 0; i < 6; i++) {
       radio.send(Uint8Array.of(i));
@@ -228,8 +205,7 @@ describe('in operation', () => {
   });
 
   test('frames that are too short, or of other kinds, do no harm', async () => {
-    const { module, heard, drops, links, time } = xbee();
-    await time.pass(1000);
+    const { module, heard, drops, links } = await started();
     for (const data of [
       [0x81],
       [0x81, 0, 0, 0, 0],
