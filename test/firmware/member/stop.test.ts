@@ -2,20 +2,25 @@
 
 import { expect, test } from 'vitest';
 import type { TraceLine } from '../../integration/processes/judge.ts';
-import { MINUTE_MS, SECOND_MS, withSwarm } from './virtual-swarm.ts';
+import { MINUTE_MS, SECOND_MS, type VirtualSwarm, withSwarm } from './virtual-swarm.ts';
 
-/** r1 and r2 want the pad at once. r3 leads, and works for another 90 minutes. */
-const TWO_WANT_THE_PAD = { batteries: [30, 30, 90] };
+/** r1 and r2 want the pad at once, and `robot` has it. r3 leads, and works for another 90 minutes. */
+function whileOneCharges(
+  scenario: (swarm: VirtualSwarm, entry: TraceLine, robot: string) => Promise<void>,
+) {
+  return withSwarm({ batteries: [30, 30, 90] }, async (swarm) => {
+    await swarm.startAll();
+    const entry = await swarm.nextCharge();
+    await scenario(swarm, entry, entry.from);
+  });
+}
 
 const isEnd = (robot: string) => (line: TraceLine) =>
   line.from === robot && (line.event === 'exit' || line.event === 'stop');
 const otherThan = (robot: string) => (robot === 'r1' ? 'r2' : 'r1');
 
-test('a robot that crashes on the pad frees it by restarting, before its lease expires', async () => {
-  await withSwarm(TWO_WANT_THE_PAD, async (swarm) => {
-    await swarm.startAll();
-    const entry = await swarm.nextCharge();
-    const robot = entry.from;
+test('a robot that crashes on the pad frees it by restarting, before its lease expires', () =>
+  whileOneCharges(async (swarm, entry, robot) => {
     const crashed = swarm.mark();
     swarm.crash(robot);
     await swarm.run(10 * SECOND_MS);
@@ -24,14 +29,10 @@ test('a robot that crashes on the pad frees it by restarting, before its lease e
     await swarm.start(robot, [`robots.${robot}.board.virtual.battery=90`]);
     expect(await swarm.released(entry)).toMatchObject({ from: 'p1', robot, reason: 'restarted' });
     await swarm.eachEnters([otherThan(robot)], crashed);
-  });
-});
+  }));
 
-test('a robot that is stopped on the pad leaves and releases it first', async () => {
-  await withSwarm(TWO_WANT_THE_PAD, async (swarm) => {
-    await swarm.startAll();
-    const entry = await swarm.nextCharge();
-    const robot = entry.from;
+test('a robot that is stopped on the pad leaves and releases it first', () =>
+  whileOneCharges(async (swarm, entry, robot) => {
     await swarm.run(MINUTE_MS);
     const since = swarm.mark();
     swarm.stop(robot, 'SIGTERM');
@@ -43,14 +44,10 @@ test('a robot that is stopped on the pad leaves and releases it first', async ()
     ]);
     expect(await swarm.released(entry)).toMatchObject({ robot, reason: 'released' });
     await swarm.eachEnters([otherThan(robot)], since);
-  });
-});
+  }));
 
-test('a second stop does not wait for the robot to leave, so the pad waits for its return', async () => {
-  await withSwarm(TWO_WANT_THE_PAD, async (swarm) => {
-    await swarm.startAll();
-    const entry = await swarm.nextCharge();
-    const robot = entry.from;
+test('a second stop does not wait for the robot to leave, so the pad waits for its return', () =>
+  whileOneCharges(async (swarm, entry, robot) => {
     const since = swarm.mark();
     swarm.stop(robot, 'SIGTERM');
     // Undocking takes 500 ms.
@@ -70,8 +67,7 @@ test('a second stop does not wait for the robot to leave, so the pad waits for i
     expect(swarm.lines({ event: 'enter' }, since)).toEqual([]);
     await swarm.start(robot, [`robots.${robot}.board.virtual.battery=90`]);
     await swarm.eachEnters([otherThan(robot)], since);
-  });
-});
+  }));
 
 test('a robot that is stopped with an idle token passes it to the leader', async () => {
   // r1 charges for 30 s and then keeps the token, because r2 wants the pad only a minute later.

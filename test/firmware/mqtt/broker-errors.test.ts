@@ -6,7 +6,6 @@ import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { readAuthority } from '../../../firmware/mqtt/authority.ts';
-import { openBrokerLink } from '../../../firmware/mqtt/broker-link.ts';
 import { parseBrokerUrl } from '../../../firmware/settings/broker-url.ts';
 import {
   brokerError,
@@ -18,6 +17,7 @@ import {
 import { startFakeBroker } from '../../support/fake-broker.ts';
 import { normalize } from '../../support/messages.ts';
 import { scratchFolder } from '../../support/scratch.ts';
+import { linkTo } from './link.ts';
 
 const folder = scratchFolder();
 
@@ -53,17 +53,7 @@ test('a link reports a broker that no longer answers its pings', async () => {
   const broker = await startFakeBroker();
   onTestFinished(() => broker.close());
   const [up, down] = [Promise.withResolvers<void>(), Promise.withResolvers<string>()];
-  const link = openBrokerLink({
-    url: broker.url,
-    clientName: 'test',
-    topics: ['t'],
-    backlogBytes: 1024,
-    timing: { keepaliveSeconds: 1 },
-    onUp: up.resolve,
-    onDown: down.resolve,
-    onMessage() {},
-  });
-  onTestFinished(() => link.close());
+  linkTo(broker.url, { timing: { keepaliveSeconds: 1 }, onUp: up.resolve, onDown: down.resolve });
   await up.promise;
   expect(normalize(await down.promise)).toMatchSnapshot();
 });
@@ -79,15 +69,8 @@ test.each([
   await once(server.listen(0, '127.0.0.1'), 'listening');
   onTestFinished(() => void server.close());
   const down = Promise.withResolvers<string | undefined>();
-  const link = openBrokerLink({
-    url: `mqtt://127.0.0.1:${(server.address() as AddressInfo).port}`,
-    clientName: 'test',
-    topics: ['t'],
-    backlogBytes: 1024,
-    onUp() {},
+  linkTo(`mqtt://127.0.0.1:${(server.address() as AddressInfo).port}`, {
     onDown: (_reason, reported) => down.resolve(reported),
-    onMessage() {},
   });
-  onTestFinished(() => link.close());
   expect(await down.promise).toBe(code);
 });

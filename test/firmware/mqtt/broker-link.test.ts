@@ -1,7 +1,6 @@
 import { Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
-import { type BrokerLinkOptions, openBrokerLink } from '../../../firmware/mqtt/broker-link.ts';
 import { publishPacket } from '../../../firmware/mqtt/packets.ts';
 import { openMqttRadio } from '../../../firmware/radio/mqtt-radio.ts';
 import { allUp, type Station, stationOn } from '../../contracts/radio.ts';
@@ -9,6 +8,7 @@ import { type FakeBroker, startFakeBroker } from '../../support/fake-broker.ts';
 import { normalize } from '../../support/messages.ts';
 import { inOwnTime } from '../../support/own-time.ts';
 import { until } from '../../support/until.ts';
+import { linkTo } from './link.ts';
 
 const utf8 = (text: string) => new TextEncoder().encode(text);
 
@@ -24,22 +24,6 @@ function radioOn(url: string): Station {
   const station = stationOn((listener) => openMqttRadio({ url, topic: 't', listener }));
   onTestFinished(() => station.radio.close());
   return station;
-}
-
-function linkTo(url: string, options: Partial<BrokerLinkOptions> = {}) {
-  const reported: string[] = [];
-  const link = openBrokerLink({
-    url,
-    clientName: 'test',
-    topics: ['t'],
-    backlogBytes: 2048,
-    onUp: () => reported.push('up'),
-    onDown: (reason) => reported.push(reason),
-    onMessage: () => {},
-    ...options,
-  });
-  onTestFinished(() => link.close());
-  return { ...link, told: reported };
 }
 
 test.each([

@@ -1,8 +1,8 @@
 import dns from 'node:dns';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { openBrokerLink } from '../../../firmware/mqtt/broker-link.ts';
 import { sharedLookup } from '../../../firmware/mqtt/host-lookup.ts';
 import { countTimers } from '../../support/timers.ts';
+import { linkTo } from './link.ts';
 
 /** A resolver that answers only when the test does. */
 function stage() {
@@ -68,16 +68,6 @@ test('a timeout during the lookup blames the lookup, not the broker', async () =
   const hanging = vi.spyOn(dns, 'lookup').mockImplementation(() => {});
   onTestFinished(() => hanging.mockRestore());
   const { promise, resolve } = Promise.withResolvers<string>();
-  const link = openBrokerLink({
-    ...{
-      url: 'mqtt://hanging.test',
-      clientName: 'r1',
-      topics: [],
-      backlogBytes: 1024,
-      timing: { connectTimeoutMs: 20 },
-    },
-    ...{ onUp() {}, onMessage() {}, onDown: resolve },
-  });
-  onTestFinished(() => link.close());
+  linkTo('mqtt://hanging.test', { timing: { connectTimeoutMs: 20 }, onDown: resolve });
   expect(await promise).toMatch(/^the lookup of the hostname hanging.test is taking too long/);
 });

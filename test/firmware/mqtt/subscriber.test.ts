@@ -1,25 +1,22 @@
 /** A link's `retainedTopics`, on brokers that differ in how they deliver. */
 
-import { expect, onTestFinished, test } from 'vitest';
-import { openBrokerLink } from '../../../firmware/mqtt/broker-link.ts';
+import { expect, test } from 'vitest';
 import { type Quirks, QuirkyBroker, RABBITMQ } from '../../support/quirky-broker.ts';
 import { until } from '../../support/until.ts';
+import { linkTo } from './link.ts';
 
 const TOPICS = Array.from({ length: 200 }, (_, index) => `robots/r${index}/state`);
 
 /** Resolves to all messages that a new link receives until it has fetched everything. */
 async function receive(broker: QuirkyBroker): Promise<string[]> {
   const received: string[] = [];
-  const link = openBrokerLink({
-    ...{ url: broker.url, clientName: 'monitor', backlogBytes: 1024, timing: { firstRetryMs: 5 } },
+  linkTo(broker.url, {
+    timing: { firstRetryMs: 5 },
     topics: ['robots/+/state', 'end'],
     retainedTopics: TOPICS,
-    onUp() {},
-    onDown() {},
     onRetainedFetched: () => broker.publish('end', 'x'),
     onMessage: (topic, payload) => received.push(`${topic} ${Buffer.from(payload)}`),
   });
-  onTestFinished(() => link.close());
   await until('the fetch ends', () => received.includes('end x'));
   await until('only the wildcards remain', () => broker.filters.length === 2);
   return received.slice(0, -1);

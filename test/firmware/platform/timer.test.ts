@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { monotonicClock } from '../../../firmware/platform/clock.ts';
 import { clockTimer, type Timers } from '../../../firmware/platform/timer.ts';
 
-/** Timers whose time is moved by hand, and which may fire early. */
-function manualTimers(earlyMs = 0) {
+/** A timer whose time is moved by hand, and whose timeouts may fire early. */
+function manualTimer(earlyMs = 0, onRing = () => {}) {
   let nowMs = 1000;
   let pending: { callback: () => void; atMs: number; delayMs: number } | null = null;
   let armed = 0;
@@ -29,9 +29,14 @@ function manualTimers(earlyMs = 0) {
     }
     nowMs = atMs;
   };
+  const rings: number[] = [];
+  const ring = () => {
+    rings.push(nowMs);
+    onRing();
+  };
   return {
-    clock: { nowMs: () => nowMs },
-    timers,
+    timer: clockTimer({ nowMs: () => nowMs }, ring, timers),
+    rings,
     advanceTo,
     /** The clock goes on and the timers don't, as while the machine sleeps. */
     sleepMs(ms: number) {
@@ -45,9 +50,7 @@ function manualTimers(earlyMs = 0) {
 
 describe('with fake timers', () => {
   test('a postponed deadline keeps the timeout, and fires at the new time', () => {
-    const { clock, timers, advanceTo, armed } = manualTimers();
-    const rings: number[] = [];
-    const timer = clockTimer(clock, () => rings.push(clock.nowMs()), timers);
+    const { timer, rings, advanceTo, armed } = manualTimer();
     for (const atMs of [1100, 1200, 1300]) timer.set(atMs);
     expect(armed()).toBe(1);
     advanceTo(2000);
@@ -55,9 +58,7 @@ describe('with fake timers', () => {
   });
 
   test('fires once, at the deadline', () => {
-    const { clock, timers, advanceTo, pending } = manualTimers();
-    const rings: number[] = [];
-    const timer = clockTimer(clock, () => rings.push(clock.nowMs()), timers);
+    const { timer, rings, advanceTo, pending } = manualTimer();
     timer.set(1500.5);
     advanceTo(1500);
     expect(rings).toEqual([]);
@@ -69,9 +70,7 @@ describe('with fake timers', () => {
   });
 
   test('a timer that fires early is set again', () => {
-    const { clock, timers, advanceTo } = manualTimers(0.9);
-    const rings: number[] = [];
-    const timer = clockTimer(clock, () => rings.push(clock.nowMs()), timers);
+    const { timer, rings, advanceTo } = manualTimer(0.9);
     timer.set(1100);
     advanceTo(2000);
     expect(rings).toHaveLength(1);
@@ -80,9 +79,7 @@ describe('with fake timers', () => {
   });
 
   test('set replaces the deadline, and null cancels it', () => {
-    const { clock, timers, advanceTo } = manualTimers();
-    const rings: number[] = [];
-    const timer = clockTimer(clock, () => rings.push(clock.nowMs()), timers);
+    const { timer, rings, advanceTo } = manualTimer();
     timer.set(1100);
     timer.set(1200);
     advanceTo(1150);
@@ -97,19 +94,15 @@ describe('with fake timers', () => {
   });
 
   test('a past deadline fires soon, but never synchronously', () => {
-    const { clock, timers, advanceTo } = manualTimers();
-    let rang = 0;
-    const timer = clockTimer(clock, () => rang++, timers);
+    const { timer, rings, advanceTo } = manualTimer();
     timer.set(0);
-    expect(rang).toBe(0);
+    expect(rings).toHaveLength(0);
     advanceTo(1001);
-    expect(rang).toBe(1);
+    expect(rings).toHaveLength(1);
   });
 
   test('still fires if it is repeatedly set to the current time', () => {
-    const { clock, timers, advanceTo } = manualTimers();
-    const rings: number[] = [];
-    const timer = clockTimer(clock, () => rings.push(clock.nowMs()), timers);
+    const { timer, rings, advanceTo } = manualTimer();
     for (let atMs = 1000; atMs < 1010; atMs += 0.25) {
       advanceTo(atMs);
       timer.set(atMs);
@@ -126,39 +119,28 @@ describe('with fake timers', () => {
   });
 
   test('the callback can set the next deadline', () => {
-    const { clock, timers, advanceTo } = manualTimers();
-    const rings: number[] = [];
-    const timer = clockTimer(
-      clock,
-      () => {
-        rings.push(clock.nowMs());
-        if (rings.length < 3) timer.set(clock.nowMs() + 10);
-      },
-      timers,
-    );
+    const { timer, rings, advanceTo } = manualTimer(0, () => {
+      if (rings.length < 3) timer.set(rings.at(-1)! + 10);
+    });
     timer.set(1010);
     advanceTo(2000);
     expect(rings).toEqual([1010, 1020, 1030]);
   });
 
   test('a deadline years ahead does not overflow, and is split into short timeouts', () => {
-    const { clock, timers, advanceTo, pending, armed } = manualTimers();
-    let rang = 0;
-    const timer = clockTimer(clock, () => rang++, timers);
+    const { timer, rings, advanceTo, pending, armed } = manualTimer();
     timer.set(1e15);
     expect(pending()!.delayMs).toBeLessThanOrEqual(1000);
     advanceTo(61_000);
-    expect(rang).toBe(0);
+    expect(rings).toHaveLength(0);
     expect(armed()).toBeLessThan(70);
     timer.set(Number.POSITIVE_INFINITY);
     advanceTo(70_000);
-    expect(rang).toBe(0);
+    expect(rings).toHaveLength(0);
   });
 
   test('fires within a second after the machine has slept past the deadline', () => {
-    const { clock, timers, advanceTo, sleepMs } = manualTimers();
-    const rings: number[] = [];
-    const timer = clockTimer(clock, () => rings.push(clock.nowMs()), timers);
+    const { timer, rings, advanceTo, sleepMs } = manualTimer();
     timer.set(60_000);
     sleepMs(100_000);
     advanceTo(102_001);

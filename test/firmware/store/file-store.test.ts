@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { type FileLayer, systemFiles } from '../../../firmware/store/disk.ts';
 import { openFileStore } from '../../../firmware/store/file-store.ts';
 import { StoreError } from '../../../firmware/store/store-error.ts';
@@ -14,20 +14,26 @@ import { numberOf, stateOf } from './counted-state.ts';
 
 const scratch = scratchFolder();
 let folders = 0;
-const newFolder = () => join(scratch, `state-${folders++}`);
 const noError = (message: string | null) => {
   if (message !== null) throw new Error(message);
 };
 const bytes = (...values: number[]) => Uint8Array.from(values);
 
+let folder: string;
+let reported: (string | null)[];
+beforeEach(() => {
+  folder = join(scratch, `state-${folders++}`);
+  reported = [];
+});
+const onError = (message: string | null) => void reported.push(message);
+
+function open(options: Partial<Parameters<typeof openFileStore>[0]> = {}) {
+  return openFileStore({ folder, id: 'r1', onError: noError, ...options });
+}
+
 storeContract('the file store', () => {
-  const folder = newFolder();
-  const store = openFileStore({ folder, id: 'r1', onError: noError });
-  return {
-    store,
-    durable: () => openFileStore({ folder, id: 'r1', onError: noError }).load(),
-    close: () => store.close(),
-  };
+  const store = open();
+  return { store, durable: () => open().load(), close: () => store.close() };
 });
 
 /** Writes down each operation; `fail` may throw instead of it. */
@@ -65,7 +71,7 @@ function diskError(code: string): Error {
 describe('a save', () => {
   test('writes, syncs and renames before it resolves', async () => {
     const { files, operations } = watchedFiles();
-    const store = openFileStore({ folder: newFolder(), id: 'r1', onError: noError, files });
+    const store = open({ files });
     await store.save(bytes(1));
     expect(operations).toEqual([
       'open r1.state.tmp',
@@ -79,17 +85,16 @@ describe('a save', () => {
 
   test('is combined with all others that wait', async () => {
     const { files, operations } = watchedFiles();
-    const store = openFileStore({ folder: newFolder(), id: 'r1', onError: noError, files });
+    const store = open({ files });
     await Promise.all(Array.from({ length: 100 }, (_, i) => store.save(bytes(i))));
     expect(operations.filter((operation) => operation.startsWith('write'))).toHaveLength(2);
     expect(store.load()).toEqual(bytes(99));
   });
 
   test("ignores a killed process's temporary file", async () => {
-    const folder = newFolder();
     mkdirSync(folder);
     writeFileSync(join(folder, 'r1.state.tmp'), 'half a sta');
-    const store = openFileStore({ folder, id: 'r1', onError: noError });
+    const store = open();
     expect(store.load()).toBeNull();
     await store.save(bytes(7));
     expect(store.load()).toEqual(bytes(7));
@@ -97,8 +102,7 @@ describe('a save', () => {
   });
 
   test("does not touch another member's state in the folder", async () => {
-    const folder = newFolder();
-    const [a, b] = ['r1', 'r2'].map((id) => openFileStore({ folder, id, onError: noError }));
+    const [a, b] = ['r1', 'r2'].map((id) => open({ id }));
     await Promise.all([a!.save(bytes(1)), b!.save(bytes(2))]);
     expect([a!.load(), b!.load()]).toEqual([bytes(1), bytes(2)]);
   });
@@ -119,10 +123,7 @@ describe('when the disk fails', () => {
         throw diskError(code);
       }
     });
-    const reported: (string | null)[] = [];
-    const folder = newFolder();
-    const onError = (message: string | null) => reported.push(message);
-    const store = openFileStore({ folder, id: 'r1', onError, files, firstRetryMs: 5 });
+    const store = open({ onError, files, firstRetryMs: 5 });
     await store.save(bytes(5));
     expect(failures).toBe(3);
     expect(store.load()).toEqual(bytes(5));
@@ -138,9 +139,7 @@ describe('when the disk fails', () => {
     });
     const timers = vi.spyOn(globalThis, 'setTimeout');
     onTestFinished(() => timers.mockRestore());
-    const onError = () => {};
-    const folder = newFolder();
-    const store = openFileStore({ folder, id: 'r1', onError, files, firstRetryMs: 10 });
+    const store = open({ onError, files, firstRetryMs: 10 });
     await store.save(bytes(1));
     const waits = timers.mock.calls.map(([, delayMs]) => delayMs);
     expect(waits).toEqual([10, 20, 40, 80, 100, 100, 100, 100]);
@@ -151,8 +150,7 @@ describe('when the disk fails', () => {
     const { files, operations } = watchedFiles((operation) => {
       if (full && operation.startsWith('write')) throw diskError('ENOSPC');
     });
-    const folder = newFolder();
-    const store = openFileStore({ folder, id: 'r1', onError() {}, files, firstRetryMs: 10 });
+    const store = open({ onError, files, firstRetryMs: 10 });
     const order: string[] = [];
     const failures = () => operations.filter((operation) => operation.startsWith('write')).length;
     const saves = [store.save(bytes(1)).then(() => order.push('first'))];
@@ -172,8 +170,7 @@ describe('when the disk fails', () => {
     const { files } = watchedFiles((operation) => {
       if (operation.startsWith('write') && failures++ === 0) throw diskError('EIO');
     });
-    const folder = newFolder();
-    const store = openFileStore({ folder, id: 'r1', onError() {}, files, firstRetryMs: 5 });
+    const store = open({ onError, files, firstRetryMs: 5 });
     await Promise.all([store.save(bytes(1)), store.save(bytes(2))]);
     expect(store.load()).toEqual(bytes(2));
   });
@@ -182,11 +179,10 @@ describe('when the disk fails', () => {
     const { files } = watchedFiles((operation) => {
       if (operation.startsWith('write')) throw diskError('ENOSPC');
     });
-    const folder = newFolder();
     // The wait for the next try never ends here: closing must not need it.
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
     onTestFinished(() => void vi.useRealTimers());
-    const store = openFileStore({ folder, id: 'r1', onError() {}, files });
+    const store = open({ onError, files });
     const save = store.save(bytes(1));
     const outcome = expect(save).rejects.toThrow('ENOSPC');
     await until('the retry is scheduled', () => vi.getTimerCount() > 0);
@@ -196,7 +192,7 @@ describe('when the disk fails', () => {
   });
 
   test('close waits for a save in progress', async () => {
-    const store = openFileStore({ folder: newFolder(), id: 'r1', onError: noError });
+    const store = open();
     const saves = [store.save(bytes(1)), store.save(bytes(2))];
     await store.close();
     expect(store.load()).toEqual(bytes(2));
@@ -206,9 +202,8 @@ describe('when the disk fails', () => {
 
 describe('a state that cannot be read', () => {
   test('is distinguished from a missing one', () => {
-    const folder = newFolder();
     mkdirSync(join(folder, 'r1.state'), { recursive: true });
-    const store = openFileStore({ folder, id: 'r1', onError: noError });
+    const store = open();
     expect(() => store.load()).toThrow(StoreError);
     expect(
       normalize(
@@ -223,19 +218,17 @@ describe('a state that cannot be read', () => {
   test('a folder that cannot be created is an error too', () => {
     const file = join(scratch, 'a-file');
     writeFileSync(file, '');
-    const open = (folder: string) => openFileStore({ folder, id: 'r1', onError: noError });
-    expect(normalize(thrownBy(() => open(join(file, 'state'))))).toMatchInlineSnapshot(
+    expect(normalize(thrownBy(() => open({ folder: join(file, 'state') })))).toMatchInlineSnapshot(
       `"StoreError: cannot create the directory <scratch>/a-file/state: part of the path is a file, not a directory (ENOTDIR); move that file, or set state to a different directory"`,
     );
-    expect(normalize(thrownBy(() => open(file)))).toMatchInlineSnapshot(
+    expect(normalize(thrownBy(() => open({ folder: file })))).toMatchInlineSnapshot(
       `"StoreError: cannot create the directory <scratch>/a-file: a file with that name already exists (EEXIST); move that file, or set state to a different directory"`,
     );
   });
 });
 
 test('only the owner can read the state', async () => {
-  const folder = newFolder();
-  const store = openFileStore({ folder, id: 'r1', onError: noError });
+  const store = open();
   await store.save(bytes(1));
   const modes = spawnSync('stat', ['-c', '%a', folder, store.path], { encoding: 'utf8' });
   expect(modes.stdout).toBe('700\n600\n');
@@ -253,7 +246,7 @@ function tinyDisk(): { folder: string; dispose(): void } | null {
 test('a full disk is reported and keeps the old state, and the save succeeds once there is space', async () => {
   const disk = tinyDisk();
   // Without the right to mount, a file layer plays the full disk.
-  const folder = disk?.folder ?? newFolder();
+  folder = disk?.folder ?? folder;
   const filler = join(folder, 'filler');
   const { files } = watchedFiles((operation) => {
     if (disk === null && existsSync(filler) && operation.startsWith('write')) {
@@ -261,9 +254,7 @@ test('a full disk is reported and keeps the old state, and the save succeeds onc
     }
   });
   try {
-    const reported: (string | null)[] = [];
-    const onError = (message: string | null) => reported.push(message);
-    const store = openFileStore({ folder, id: 'r1', onError, files, firstRetryMs: 20 });
+    const store = open({ onError, files, firstRetryMs: 20 });
     await store.save(stateOf(1));
 
     spawnSync('dd', ['if=/dev/zero', `of=${filler}`, 'bs=4k', 'count=64']);
@@ -287,10 +278,7 @@ test('a full disk is reported and keeps the old state, and the save succeeds onc
 });
 
 test('a deleted folder is reported with a fix', async () => {
-  const folder = newFolder();
-  const reported: (string | null)[] = [];
-  const onError = (message: string | null) => reported.push(message);
-  const store = openFileStore({ folder, id: 'r1', onError, firstRetryMs: 20 });
+  const store = open({ onError, firstRetryMs: 20 });
   rmSync(folder, { recursive: true });
   const save = store.save(bytes(1));
   await until('the trouble is told', () => reported.length > 0);

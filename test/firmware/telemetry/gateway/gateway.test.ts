@@ -1,7 +1,7 @@
 /** What the gateway makes of asides: topics' objects, and counts of what it could not use. */
 import { isDeepStrictEqual } from 'node:util';
 import * as fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { Gateway } from '../../../../firmware/telemetry/gateway/gateway.ts';
 import { Schedule } from '../../../../sim/world/schedule.ts';
 import { type PlainFields, ReportCodec } from '../../../../src/wire/report.ts';
@@ -46,6 +46,10 @@ class Stage {
     if (command) this.said.push(command);
   }
 
+  frame(frame: ServiceFrame, boot = 4): void {
+    this.gateway.onServiceFrame(R3, frame, boot);
+  }
+
   /** A report in one piece. */
   bytes(bytes: Uint8Array, from = R3, boot = 4): void {
     const piece: Report = { kind: 'report', number: this.number++, part: 0, parts: 1, bytes };
@@ -61,9 +65,13 @@ class Stage {
   }
 }
 
+let stage: Stage;
+beforeEach(() => {
+  stage = new Stage();
+});
+
 describe('a state', () => {
   it('is published on the member’s topic in the usual format, and names the gateway', () => {
-    const stage = new Stage();
     stage.state({ battery: 55 });
     stage.report('counts', [packCounts(COUNTS)]);
     const [{ options, states }] = stage.links as [FakeTelemetry];
@@ -83,7 +91,6 @@ describe('a state', () => {
     [{ resumed: true, stayMs: 60_000 }, { p1: 938_000 }],
     [{ resumed: true }, undefined],
   ])('has the time of an admission with %j until the exit', (fields, admittedAtMs) => {
-    const stage = new Stage();
     const turn = { pad: 'p1', fence: [2, 3] };
     stage.report('events', [packEvent(record('enter', { ...turn, ...fields }), 2000)]);
     stage.state();
@@ -96,7 +103,6 @@ describe('a state', () => {
   });
 
   it('of another pad is published under pads, with a separate connection per member', () => {
-    const stage = new Stage();
     const pad = { power: true, contact: null };
     const { battery, place, held, ...common } = stateOf({ phase: 'leased' });
     stage.report('state', [packState(ROSTER, 9, { ...common, ...pad })], P1, 9);
@@ -114,7 +120,6 @@ describe('a state', () => {
   });
 
   it('includes earlier frame counts, which are not published without a state', () => {
-    const stage = new Stage();
     stage.report('counts', [packCounts(COUNTS)]);
     expect(stage.links[0]!.states).toEqual([]);
     stage.state();
@@ -122,7 +127,6 @@ describe('a state', () => {
   });
 
   it('can arrive in fragments', () => {
-    const stage = new Stage();
     const bytes = codec.encode({
       what: 'state',
       gateway: P1,
@@ -131,11 +135,7 @@ describe('a state', () => {
     const half = bytes.length >> 1;
     const parts = [bytes.slice(0, half), bytes.slice(half)];
     for (const [part, piece] of parts.entries())
-      stage.gateway.onServiceFrame(
-        R3,
-        { kind: 'report', number: 9, part, parts: 2, bytes: piece },
-        4,
-      );
+      stage.frame({ kind: 'report', number: 9, part, parts: 2, bytes: piece });
     expect(stage.links[0]!.states).toMatchObject([{ id: 'r3' }]);
     expect(stage.dropped).toEqual([]);
   });
@@ -143,7 +143,6 @@ describe('a state', () => {
 
 describe('events', () => {
   it('are published individually, with the gateway’s time minus their age', () => {
-    const stage = new Stage();
     const enter = record('enter', { pad: 'p1', epoch: 5, fence: [5, 31], until: 2500 }, 7);
     const exit = record('exit', { pad: 'p1', epoch: 5, fence: [5, 31], reason: 'done' }, 8);
     stage.report('events', [packEvent(enter, 300), packEvent(exit, 100)]);
@@ -159,7 +158,6 @@ describe('events', () => {
   });
 
   it('that are trace records are not published', () => {
-    const stage = new Stage();
     const sound = packEvent(record('exit'), 1);
     stage.report('events', [packEvent(record('tx'), 1), sound, packEvent(record('a b'), 1)]);
     expect(stage.links[0]!.events).toMatchObject([{ event: 'exit' }]);
@@ -168,69 +166,48 @@ describe('events', () => {
 });
 
 describe('input that cannot be published is counted, and opens no connection', () => {
-  it.each<[string, (stage: Stage) => void, string[]]>([
-    ['noise', (stage) => stage.bytes(Uint8Array.of(1, 2, 3)), ['report-malformed']],
-    ['a state that is none', (stage) => stage.report('state', [{}]), ['report-malformed']],
-    ['counts that are none', (stage) => stage.report('counts', [{}]), ['report-malformed']],
-    ['events that are none', (stage) => stage.report('events', [{}]), ['report-malformed']],
+  it.each<[string, () => void, string[]]>([
+    ['noise', () => stage.bytes(Uint8Array.of(1, 2, 3)), ['report-malformed']],
+    ['a state that is none', () => stage.report('state', [{}]), ['report-malformed']],
+    ['counts that are none', () => stage.report('counts', [{}]), ['report-malformed']],
+    ['events that are none', () => stage.report('events', [{}]), ['report-malformed']],
     [
       'a report for another gateway',
-      (stage) => stage.report('state', [packState(ROSTER, R3, stateOf())], 0),
+      () => stage.report('state', [packState(ROSTER, R3, stateOf())], 0),
       ['report-for-another'],
     ],
     [
       'a piece of a former life',
-      (stage) => {
-        stage.gateway.onServiceFrame(
-          R3,
-          { kind: 'report', number: 0, part: 0, parts: 2, bytes: Uint8Array.of(1) },
-          5,
-        );
+      () => {
+        stage.frame({ kind: 'report', number: 0, part: 0, parts: 2, bytes: Uint8Array.of(1) }, 5);
         stage.bytes(Uint8Array.of(1), R3, 4);
       },
       ['report-odd'],
     ],
     [
       'a reply that nobody waits for',
-      (stage) => {
-        stage.gateway.onServiceFrame(
-          R3,
-          { kind: 'reply', to: P1, ticket: 3, error: new Uint8Array() },
-          4,
-        );
-      },
+      () => stage.frame({ kind: 'reply', to: P1, ticket: 3, error: new Uint8Array() }),
       ['reply-unasked'],
     ],
     [
       'what it says itself',
-      (stage) => stage.report('state', [packState(ROSTER, P1, stateOf())], P1, P1),
+      () => stage.report('state', [packState(ROSTER, P1, stateOf())], P1, P1),
       [],
     ],
     [
       'a command of somebody else',
-      (stage) =>
-        stage.gateway.onServiceFrame(
-          R3,
-          { kind: 'command', to: P1, ticket: 3, verb: new Uint8Array() },
-          4,
-        ),
+      () => stage.frame({ kind: 'command', to: P1, ticket: 3, verb: new Uint8Array() }),
       [],
     ],
-    [
-      'what is about keys',
-      (stage) => stage.gateway.onServiceFrame(R3, { kind: 'roll', keyId: 2 }, 4),
-      [],
-    ],
-    ['frames of a member that never reported', (stage) => stage.gateway.heard(R3), []],
+    ['what is about keys', () => stage.frame({ kind: 'roll', keyId: 2 }), []],
+    ['frames of a member that never reported', () => stage.gateway.heard(R3), []],
   ])('%s', (_, act, dropped) => {
-    const stage = new Stage();
-    act(stage);
+    act();
     expect(stage.dropped).toEqual(dropped);
     expect(stage.links).toEqual([]);
   });
 
   it('arbitrary frames leave the gateway working', async () => {
-    const stage = new Stage();
     const serviceFrame: fc.Arbitrary<ServiceFrame> = fc.oneof(
       fc.record({
         kind: fc.constant('report' as const),
@@ -265,7 +242,6 @@ describe('input that cannot be published is counted, and opens no connection', (
 
 describe('availability', () => {
   it('follows the connection, which closes when the member goes offline, and reopens', async () => {
-    const stage = new Stage();
     stage.state();
     stage.schedule.run(TIMES.silenceMs - 1);
     // Any authentic frame will do.
@@ -290,18 +266,16 @@ describe('availability', () => {
 
 describe('a command', () => {
   it('goes to the member over the radio, and its reply comes back', async () => {
-    const stage = new Stage();
     stage.state();
     const outcome = stage.links[0]!.command('charge');
     const [{ ticket, to }] = stage.said as [Command];
     expect(to).toBe(R3);
-    stage.gateway.onServiceFrame(R3, { kind: 'reply', to: P1, ticket, error: new Uint8Array() }, 4);
+    stage.frame({ kind: 'reply', to: P1, ticket, error: new Uint8Array() });
     expect(await outcome).toEqual({ status: 'ok' });
     expect(stage.dropped).toEqual([]);
   });
 
   it('is answered when the gateway stops', async () => {
-    const stage = new Stage();
     stage.state();
     const outcome = stage.links[0]!.command('charge');
     const closed = stage.gateway.close();
@@ -315,7 +289,6 @@ describe('a command', () => {
 });
 
 it('an unreachable broker causes one warning, not one per member', () => {
-  const stage = new Stage();
   for (const from of [1, 2, 3]) stage.state({}, from);
   stage.log.length = 0;
   const warn = (reason: string) => {

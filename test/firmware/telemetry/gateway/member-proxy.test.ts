@@ -1,5 +1,5 @@
 /** One connection for one member: there while it is heard, and only one at a time. */
-import { describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { MemberProxy } from '../../../../firmware/telemetry/gateway/member-proxy.ts';
 import type { TelemetryOptions } from '../../../../firmware/telemetry/telemetry.ts';
 import { Schedule } from '../../../../sim/world/schedule.ts';
@@ -33,8 +33,12 @@ class Stage {
   }
 }
 
+let stage: Stage;
+beforeEach(() => {
+  stage = new Stage();
+});
+
 it('each long silence is doubted once, before the member counts as offline', () => {
-  const stage = new Stage();
   for (const ms of [500, 900, 5000]) {
     stage.spoken.heard();
     stage.run(ms);
@@ -44,7 +48,6 @@ it('each long silence is doubted once, before the member counts as offline', () 
 
 describe('the connection', () => {
   it('opens at the first report, and stays open while the member is heard', () => {
-    const stage = new Stage();
     for (let second = 0; second < 20; second += 1) {
       stage.run(999);
       stage.spoken.heard();
@@ -57,7 +60,6 @@ describe('the connection', () => {
   });
 
   it('reopens when the member returns, without its old state', async () => {
-    const stage = new Stage();
     stage.spoken.state({ battery: 1 });
     stage.run(1000);
     stage.links[0]!.leave();
@@ -73,7 +75,6 @@ describe('the connection', () => {
   });
 
   it('does not reopen until the previous connection has published offline', async () => {
-    const stage = new Stage();
     stage.run(1000);
     stage.run(10);
     stage.spoken.heard();
@@ -90,7 +91,6 @@ describe('the connection', () => {
   });
 
   it('forwards states and events', () => {
-    const stage = new Stage();
     stage.spoken.state({ battery: 7 });
     stage.spoken.event({ seq: 1 });
     expect([stage.links[0]!.states, stage.links[0]!.events]).toEqual([
@@ -102,7 +102,6 @@ describe('the connection', () => {
 
 describe('closing the proxy', () => {
   it('closes the connection once, and nothing opens another', async () => {
-    const stage = new Stage();
     const done = stage.spoken.close();
     expect(stage.open).toEqual([false]);
     stage.links[0]!.leave();
@@ -116,7 +115,6 @@ describe('closing the proxy', () => {
   });
 
   it('waits for a connection that is still closing', async () => {
-    const stage = new Stage();
     stage.run(1000);
     stage.spoken.heard();
     let over = false;

@@ -1,5 +1,5 @@
 /** Commands of the gateway: repeated until they are answered, and given up in the end. */
-import { describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import type { CommandOutcome } from '../../../../firmware/telemetry/command.ts';
 import { PendingCommands } from '../../../../firmware/telemetry/gateway/pending-commands.ts';
 import { Schedule } from '../../../../sim/world/schedule.ts';
@@ -42,9 +42,13 @@ class Stage {
   }
 }
 
+let stage: Stage;
+beforeEach(() => {
+  stage = new Stage();
+});
+
 describe('a command', () => {
   it('is sent immediately, and resolves with its reply', () => {
-    const stage = new Stage();
     const ticket = stage.ask();
     expect(stage.said[0]!.command).toEqual({
       kind: 'command',
@@ -59,19 +63,16 @@ describe('a command', () => {
   });
 
   it('to release a pad that robots guard names the pad', () => {
-    const stage = new Stage();
     stage.ask(2, 'release', 'p1');
     expect(stage.said[0]!.command.verb).toEqual(utf8('release p1'));
   });
 
   it('that is refused fails with the member’s error message', () => {
-    const stage = new Stage();
     stage.answer(stage.ask(), { error: utf8('the battery is full') });
     expect(stage.run(0)).toEqual([{ status: 'error', error: 'the battery is full' }]);
   });
 
   it('is retried with the same ticket and a growing backoff, and then times out', () => {
-    const stage = new Stage();
     const ticket = stage.ask();
     expect(stage.run(7499)).toEqual([]);
     expect(stage.said.map(({ atMs }) => atMs)).toEqual([
@@ -92,7 +93,6 @@ describe('a command', () => {
   });
 
   it('waits for the reply to an earlier one for the same member, but not for a probe', () => {
-    const stage = new Stage();
     stage.asked.probe(2);
     const first = stage.ask(2);
     stage.ask(2, 'hold');
@@ -103,7 +103,6 @@ describe('a command', () => {
   });
 
   it('for a silent member takes turns with those for the others', () => {
-    const stage = new Stage();
     stage.isFree = false;
     for (const to of [0, 1, 2]) stage.ask(to);
     for (let turn = 0; turn < 6; turn += 1) {
@@ -120,7 +119,6 @@ describe('a reply', () => {
     ['to another gateway', { to: 3 }],
     ['with another ticket', { ticket: 99 }],
   ])('%s is ignored', (_, change) => {
-    const stage = new Stage();
     const ticket = stage.ask();
     expect(stage.answer(ticket, change)).toBe(false);
     expect(stage.run(0)).toEqual([]);
@@ -128,14 +126,12 @@ describe('a reply', () => {
   });
 
   it('with invalid UTF-8 is decoded with replacement characters', () => {
-    const stage = new Stage();
     stage.answer(stage.ask(), { error: Uint8Array.of(0xff, 0x41) });
     expect(stage.run(0)).toEqual([{ status: 'error', error: '\ufffdA' }]);
   });
 });
 
 it('commands beyond the pending limit are refused without being sent', () => {
-  const stage = new Stage();
   for (let count = 0; count < 64; count += 1) stage.ask(count % 8);
   stage.ask();
   expect(stage.said).toHaveLength(8);
@@ -150,7 +146,6 @@ it('commands beyond the pending limit are refused without being sent', () => {
 });
 
 it('stopping the gateway fails all pending commands, and nothing more is sent', () => {
-  const stage = new Stage();
   stage.ask();
   stage.asked.close();
   const stopped = stage.run(60_000);

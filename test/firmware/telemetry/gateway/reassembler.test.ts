@@ -1,6 +1,6 @@
 /** Reports from pieces that are lost, doubled and out of order: whole or not at all, and never mixed. */
 import * as fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { Reassembler as TimedReassembler } from '../../../../firmware/telemetry/gateway/reassembler.ts';
 import { MAX_REPORT_BYTES } from '../../../../src/wire/report.ts';
 import type { Report } from '../../../../src/wire/service-frames.ts';
@@ -33,20 +33,23 @@ function pieces(number: number, parts: number, mark = number): Report[] {
 const whole = (parts: number, mark: number) =>
   new Uint8Array(10 * parts + (parts * (parts - 1)) / 2).fill(mark);
 
+let reassembler: Reassembler;
+beforeEach(() => {
+  reassembler = new Reassembler();
+});
+
 describe('a report', () => {
   it('with one fragment is delivered immediately', () => {
     expect(new Reassembler().push(3, 1, pieces(7, 1)[0]!)).toEqual(whole(1, 7));
   });
 
   it('with several fragments is delivered once all have arrived, in any order', () => {
-    const reassembler = new Reassembler();
     const [a, b, c] = pieces(7, 3);
     expect([c!, a!].map((piece) => reassembler.push(3, 1, piece))).toEqual(['more', 'more']);
     expect(reassembler.push(3, 1, b!)).toEqual(whole(3, 7));
   });
 
   it('is delivered once despite duplicate fragments', () => {
-    const reassembler = new Reassembler();
     const [a, b] = pieces(7, 2);
     expect([a!, a!].map((piece) => reassembler.push(3, 1, piece))).toEqual(['more', 'more']);
     expect(reassembler.push(3, 1, b!)).toEqual(whole(2, 7));
@@ -54,7 +57,6 @@ describe('a report', () => {
   });
 
   it('is not mixed with one of the same number from another member or incarnation', () => {
-    const reassembler = new Reassembler();
     const [a, b] = pieces(0, 2, 1);
     const [otherA, otherB] = pieces(0, 2, 2);
     expect(reassembler.push(3, 1, a!)).toBe('more');
@@ -68,7 +70,6 @@ describe('a report', () => {
   });
 
   it('with a lost fragment is evicted by later reports', () => {
-    const reassembler = new Reassembler();
     for (let number = 0; number < 5; number += 1)
       expect(reassembler.push(3, 1, pieces(number, 2)[0]!)).toBe('more');
     expect(reassembler.incomplete).toBe(1);
@@ -78,7 +79,6 @@ describe('a report', () => {
   });
 
   it('rejects inconsistent fragments', () => {
-    const reassembler = new Reassembler();
     reassembler.push(3, 1, pieces(0, 2)[0]!);
     expect(reassembler.push(3, 1, pieces(0, 3)[1]!)).toBe('odd');
     expect(reassembler.push(3, 1, pieces(0, 2)[1]!)).toEqual(whole(2, 0));
@@ -86,7 +86,6 @@ describe('a report', () => {
   });
 
   it('that grows too long is rejected and discarded', () => {
-    const reassembler = new Reassembler();
     const bytes = new Uint8Array(240);
     const long = pieces(0, 6).map((piece) => ({ ...piece, bytes }));
     expect(240 * 5).toBeGreaterThan(MAX_REPORT_BYTES);
@@ -95,7 +94,6 @@ describe('a report', () => {
   });
 
   it('keeps its bytes when the frame buffer is reused', () => {
-    const reassembler = new Reassembler();
     const [a, b] = pieces(7, 2);
     reassembler.push(3, 1, a!);
     a!.bytes.fill(0);

@@ -3,21 +3,28 @@ import { InstantActionTracker } from '../../../../firmware/telemetry/vda5050/ins
 import { robotFacts } from '../../../../firmware/telemetry/vda5050/robot-facts.ts';
 import { robotState } from './states.ts';
 
+type Answer = Parameters<InstantActionTracker['answered']>;
+
 const start = { actionId: 's', actionType: 'startCharging' };
 const stop = { actionId: 'e', actionType: 'stopCharging' };
 const ok = { status: 'ok' } as const;
+
+const facts = (phase: string, more: object = {}) =>
+  robotFacts('r1', robotState({ phase, ...more }));
 
 function book() {
   const failures: string[] = [];
   const made = new InstantActionTracker(({ actionId }, reason) =>
     failures.push(`${actionId}: ${reason}`),
   );
-  const facts = (phase: string, more: object = {}) =>
-    robotFacts('r1', robotState({ phase, ...more }));
   return {
     made,
     failures,
-    facts,
+    /** Begins an action, which the robot answers in this state. */
+    begin(action: typeof start, state: Answer[2], outcome: Answer[1] = ok) {
+      made.begin(action, action === start ? 'charge' : 'release');
+      made.answered(action.actionId, outcome, state);
+    },
     /** The robot goes through these phases; its statuses after each. */
     through: (...phases: string[]) =>
       phases.map((phase) => {
@@ -28,9 +35,8 @@ function book() {
 }
 
 test('startCharging finishes when charging starts, however long the queue is', () => {
-  const { made, failures, facts, through } = book();
-  made.begin(start, 'charge');
-  made.answered('s', ok, facts('working'));
+  const { made, failures, begin, through } = book();
+  begin(start, facts('working'));
   expect(through('working', 'requesting', 'waiting', 'approaching')).toEqual([
     'RUNNING',
     'RUNNING',
@@ -57,21 +63,18 @@ test('startCharging finishes when charging starts, however long the queue is', (
 });
 
 test('startCharging finishes immediately if the robot is already charging', () => {
-  const { made, facts } = book();
-  made.begin(start, 'charge');
-  made.answered('s', ok, facts('charging'));
+  const { made, begin } = book();
+  begin(start, facts('charging'));
   expect(made.states[0]?.status).toBe('FINISHED');
 });
 
 test('startCharging fails if the robot refuses, gives up, goes on hold or has a fault', () => {
   const refused = book();
-  refused.made.begin(start, 'charge');
-  refused.made.answered('s', { status: 'error', error: 'the battery is full' }, null);
+  refused.begin(start, null, { status: 'error', error: 'the battery is full' });
   expect(refused.failures).toEqual(['s: the battery is full']);
 
   const turned = book();
-  turned.made.begin(start, 'charge');
-  turned.made.answered('s', ok, turned.facts('leaving'));
+  turned.begin(start, facts('leaving'));
   expect(turned.through('working', 'requesting', 'working')).toEqual([
     'RUNNING',
     'RUNNING',
@@ -84,9 +87,8 @@ test('startCharging fails if the robot refuses, gives up, goes on hold or has a 
   `);
 
   const held = book();
-  held.made.begin(start, 'charge');
-  held.made.answered('s', ok, held.facts('working'));
-  held.made.follow(held.facts('working', { held: true }));
+  held.begin(start, facts('working'));
+  held.made.follow(facts('working', { held: true }));
   expect(held.failures).toMatchInlineSnapshot(`
     [
       "s: the robot was put on hold",
@@ -94,9 +96,8 @@ test('startCharging fails if the robot refuses, gives up, goes on hold or has a 
   `);
 
   const broken = book();
-  broken.made.begin(start, 'charge');
-  broken.made.answered('s', ok, broken.facts('waiting'));
-  broken.made.follow(broken.facts('fault', { fault: 'wheel blocked' }));
+  broken.begin(start, facts('waiting'));
+  broken.made.follow(facts('fault', { fault: 'wheel blocked' }));
   expect(broken.failures).toMatchInlineSnapshot(`
     [
       "s: the robot has a fault: wheel blocked",
@@ -105,18 +106,16 @@ test('startCharging fails if the robot refuses, gives up, goes on hold or has a 
 });
 
 test('startCharging keeps running for a robot that was already on hold', () => {
-  const { made, facts } = book();
+  const { made, begin } = book();
   made.follow(facts('working', { held: true }));
-  made.begin(start, 'charge');
-  made.answered('s', ok, facts('working', { held: true }));
+  begin(start, facts('working', { held: true }));
   made.follow(facts('requesting', { held: true }));
   expect(made.states[0]?.status).toBe('RUNNING');
 });
 
 test('stopCharging finishes when charging has stopped', () => {
-  const { made, facts, through } = book();
-  made.begin(stop, 'release');
-  made.answered('e', ok, facts('charging'));
+  const { made, begin, through } = book();
+  begin(stop, facts('charging'));
   expect(made.states[0]?.status).toBe('RUNNING');
   expect(through('charging', 'leaving')).toEqual(['RUNNING', 'FINISHED']);
 });
@@ -124,12 +123,11 @@ test('stopCharging finishes when charging has stopped', () => {
 test.each(['approaching', 'charging'])(
   'stopCharging ends when the next state shows the robot %s in a new turn',
   (phase) => {
-    const { made, facts } = book();
+    const { made, begin } = book();
     const turn = (counter: number) =>
       facts(phase, { pads: [{ pad: 'p1', fence: [2, counter], holder: 'r1', occupied: true }] });
     made.follow(turn(3));
-    made.begin(stop, 'release');
-    made.answered('e', ok, turn(3));
+    begin(stop, turn(3));
     expect(made.states[0]?.status).toBe('RUNNING');
     made.follow(turn(4));
     expect(made.states[0]?.status).toBe('FINISHED');
@@ -137,11 +135,9 @@ test.each(['approaching', 'charging'])(
 );
 
 test('stopCharging cancels a startCharging in progress', () => {
-  const { made, failures, facts } = book();
-  made.begin(start, 'charge');
-  made.answered('s', ok, facts('approaching'));
-  made.begin(stop, 'release');
-  made.answered('e', ok, facts('approaching'));
+  const { failures, begin } = book();
+  begin(start, facts('approaching'));
+  begin(stop, facts('approaching'));
   expect(failures).toMatchInlineSnapshot(`
     [
       "s: canceled by stopCharging",
@@ -152,12 +148,10 @@ test('stopCharging cancels a startCharging in progress', () => {
 test.each(['waiting', 'charging'])(
   'a state of %s from before stopCharging does not end the next startCharging',
   (phase) => {
-    const { made, facts, through } = book();
+    const { begin, through } = book();
     const before = facts(phase);
-    made.begin(stop, 'release');
-    made.answered('e', ok, before);
-    made.begin(start, 'charge');
-    made.answered('s', ok, before);
+    begin(stop, before);
+    begin(start, before);
     expect(through('working', 'waiting', 'charging')).toEqual([
       'FINISHED,RUNNING',
       'FINISHED,RUNNING',
@@ -169,12 +163,10 @@ test.each(['waiting', 'charging'])(
 test('stopCharging is a no-op for a working robot, and fails for a queued one', () => {
   const error = { status: 'error', error: 'the robot is not on a pad' } as const;
   const atWork = book();
-  atWork.made.begin(stop, 'release');
-  atWork.made.answered('e', error, atWork.facts('working'));
+  atWork.begin(stop, facts('working'), error);
   expect(atWork.made.states).toEqual([{ ...stop, status: 'FINISHED', result: error.error }]);
   const waiting = book();
-  waiting.made.begin(stop, 'release');
-  waiting.made.answered('e', error, waiting.facts('waiting'));
+  waiting.begin(stop, facts('waiting'), error);
   expect(waiting.failures).toEqual(['e: the robot is not on a pad']);
 });
 

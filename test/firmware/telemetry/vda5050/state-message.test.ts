@@ -125,7 +125,10 @@ test('an unknown battery level is reported as empty, with an error', () => {
   expect(message.errors).toMatchObject([{ errorType: 'BATTERY_UNKNOWN', errorLevel: 'URGENT' }]);
 });
 
-test('faults are fatal, alarms are urgent, and 2.1 has no such level', () => {
+test.each([
+  ['3.0', 'ROBOT_FAULT', 'ROBOT_ALARM', 'URGENT'],
+  ['2.1', 'robotFault', 'robotAlarm', 'WARNING'],
+] as const)('in %s, a %s is fatal, and a %s is %s', (version, fault, alarm, level) => {
   const state = robotState({
     phase: 'fault',
     fault: 'wheel blocked',
@@ -134,35 +137,21 @@ test('faults are fatal, alarms are urgent, and 2.1 has no such level', () => {
   const code = (referenceValue: string) => ({
     errorReferences: [{ referenceKey: 'code', referenceValue }],
   });
-  expect(messageOf('3.0', state).errors).toEqual([
+  expect(messageOf(version, state).errors).toEqual([
     {
-      errorType: 'ROBOT_FAULT',
+      errorType: fault,
       errorLevel: 'FATAL',
       errorDescription: 'wheel blocked',
       ...code('other-fault'),
     },
     {
-      errorType: 'ROBOT_ALARM',
-      errorLevel: 'URGENT',
+      errorType: alarm,
+      errorLevel: level,
       errorDescription: 'no charge flows',
       ...code('no-charge'),
     },
   ]);
-  expect(messageOf('2.1', state).errors).toEqual([
-    {
-      errorType: 'robotFault',
-      errorLevel: 'FATAL',
-      errorDescription: 'wheel blocked',
-      ...code('other-fault'),
-    },
-    {
-      errorType: 'robotAlarm',
-      errorLevel: 'WARNING',
-      errorDescription: 'no charge flows',
-      ...code('no-charge'),
-    },
-  ]);
-  expect(messageOf('3.0', robotState()).errors).toEqual([]);
+  expect(messageOf(version, robotState()).errors).toEqual([]);
 });
 
 test('a joining robot is in STARTUP in 3.0, and a non-voting member reports an error', () => {

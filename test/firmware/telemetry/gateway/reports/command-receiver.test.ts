@@ -1,5 +1,5 @@
 /** Commands over the radio: carried out once each, answered as often as asked, and only the gateway's. */
-import { describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { orderText } from '../../../../../firmware/telemetry/commands.ts';
 import { CommandReceiver } from '../../../../../firmware/telemetry/gateway/reports/command-receiver.ts';
 import { utf8 } from '../../../../../src/wire/bytes.ts';
@@ -38,9 +38,13 @@ class Stage {
   }
 }
 
+let stage: Stage;
+beforeEach(() => {
+  stage = new Stage();
+});
+
 describe('a command', () => {
   it.each(['charge', 'release', 'hold', 'resume'])('%s is carried out and answered', (verb) => {
-    const stage = new Stage();
     expect(stage.hear(1, verb)).toBe(true);
     expect(stage.obeyed).toEqual([verb]);
     expect(stage.replies).toEqual([
@@ -49,14 +53,12 @@ describe('a command', () => {
   });
 
   it('that is repeated is answered again, and carried out once', () => {
-    const stage = new Stage();
     for (let time = 0; time < 4; time += 1) stage.hear(7);
     expect(stage.obeyed).toEqual(['charge']);
     expect(stage.said()).toEqual(['7 ok', '7 ok', '7 ok', '7 ok']);
   });
 
   it('that is repeated while it is carried out is answered when it is done', () => {
-    const stage = new Stage();
     stage.waits = true;
     stage.hear(7);
     stage.hear(7);
@@ -70,7 +72,6 @@ describe('a command', () => {
   });
 
   it('with a different ticket counts as a new command', () => {
-    const stage = new Stage();
     stage.hear(1);
     stage.hear(2);
     stage.hear(1);
@@ -79,7 +80,6 @@ describe('a command', () => {
   });
 
   it('that reuses a ticket after a gateway restart is new, and the old reply is dropped', () => {
-    const stage = new Stage();
     stage.waits = true;
     stage.hear(1);
     stage.hear(1, 'hold', {}, GATEWAY, 2);
@@ -92,7 +92,6 @@ describe('a command', () => {
   });
 
   it('that is unknown is answered, even if it is not valid text', () => {
-    const stage = new Stage();
     stage.hear(1, 'dance');
     stage.hear(2, '', { verb: Uint8Array.of(0xff, 0xfe) });
     stage.hear(3, 'constructor');
@@ -104,13 +103,11 @@ describe('a command', () => {
   });
 
   it('may name a pad that is to be released', () => {
-    const stage = new Stage();
     stage.hear(1, 'release p1');
     expect(stage.obeyed).toEqual(['release p1']);
   });
 
   it('with the wrong recipient or sender is neither executed nor answered', () => {
-    const stage = new Stage();
     expect(stage.hear(1, 'charge', { to: 3 })).toBe(false);
     expect(stage.hear(1, 'charge', {}, 1)).toBe(false);
     expect([stage.obeyed, stage.replies]).toEqual([[], []]);
@@ -118,7 +115,6 @@ describe('a command', () => {
 });
 
 it('an old ticket that was evicted is not executed again', () => {
-  const stage = new Stage();
   for (let ticket = 1; ticket <= 40; ticket += 1) stage.hear(ticket);
   stage.said();
   for (let ticket = 1; ticket <= 40; ticket += 1) stage.hear(ticket);
@@ -128,7 +124,6 @@ it('an old ticket that was evicted is not executed again', () => {
 });
 
 it('a long reply is truncated at a character boundary', () => {
-  const stage = new Stage();
   stage.error = 'x'.repeat(63) + 'é'.repeat(40);
   stage.hear(1);
   expect(stage.replies[0]!.error).toEqual(utf8('x'.repeat(63)));

@@ -28,6 +28,12 @@ function started(): SourceStage {
   return stage;
 }
 
+function change(stage: SourceStage, fields: Record<string, unknown>, forMs = 1000): void {
+  stage.state = stateOf(fields);
+  stage.source.changed();
+  stage.run(forMs);
+}
+
 describe('the state', () => {
   it('is sent as soon as the link is up, and not before', () => {
     const stage = new SourceStage();
@@ -82,10 +88,8 @@ describe('the state', () => {
 
   it('is not sent more often than the air time budget allows', () => {
     const stage = started();
-    for (let change = 0; change < 1000; change += 1) {
-      stage.state = stateOf({ battery: change % 100 });
-      stage.source.changed();
-      stage.run(TIMES.reportEveryMs / 100);
+    for (let step = 0; step < 1000; step += 1) {
+      change(stage, { battery: step % 100 }, TIMES.reportEveryMs / 100);
     }
     expect(said(stage).length).toBeLessThanOrEqual(10);
   });
@@ -108,9 +112,7 @@ describe('the state', () => {
     stage.source.note(record('suspect', { member: 'r1' }));
     stage.run(1000);
     expect(said(stage)).toEqual(['suspect']);
-    stage.state = stateOf();
-    stage.source.changed();
-    stage.run(TIMES.reportEveryMs);
+    change(stage, {}, TIMES.reportEveryMs);
     expect(said(stage)).toEqual(['state working']);
   });
 });
@@ -189,12 +191,6 @@ describe('events', () => {
 const FAULT = { phase: 'fault', fault: 'the left motor draws more than ten amperes' };
 const numbers = ({ pieces }: SourceStage) => pieces.map(({ piece }) => piece.number).join('');
 
-function change(stage: SourceStage, fields: Record<string, unknown>, forMs = 1000): void {
-  stage.state = stateOf(fields);
-  stage.source.changed();
-  stage.run(forMs);
-}
-
 describe('news', () => {
   it.each([
     ['a fault', FAULT, 3],
@@ -254,9 +250,7 @@ describe('a partly sent state', () => {
   it('is discarded when the link fails', () => {
     const stage = started();
     stage.run(TIMES.reportEveryMs);
-    stage.state = stateOf({ phase: 'fault', fault: 'the left motor draws more than ten amperes' });
-    stage.source.changed();
-    stage.run(0);
+    change(stage, FAULT, 0);
     stage.source.setLink(false);
     stage.run(1000);
     stage.source.setLink(true);
