@@ -4,7 +4,7 @@ import { mkdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { ProgramConnection } from '../../hardware/program/link.ts';
 import { ConfigError } from '../settings/config-error.ts';
-import { valueAt } from '../settings/path.ts';
+import { isMapping, valueAt } from '../settings/path.ts';
 import type { SwarmConfig } from '../settings/swarm-config.ts';
 
 export function programFolders(
@@ -46,9 +46,11 @@ async function keyVariablesIn(file: string): Promise<string[]> {
   const { readSource } = await import('../settings/source.ts');
   try {
     const { value } = readSource(file);
-    return [value, ...Object.values(value.zones ?? {})]
-      .map((zone) => valueAt(zone, ['key', 'env']))
-      .filter((name) => typeof name === 'string');
+    const zones = isMapping(value.zones) ? value.zones : { [String(value.zone)]: null };
+    return Object.entries(zones).flatMap(([zone, own]) => {
+      const name = valueAt(own, ['key', 'env']) ?? valueAt(value, ['key', 'env']);
+      return typeof name === 'string' ? name.replaceAll('%zone', zone) : [];
+    });
   } catch (error) {
     // The file was edited after it was loaded, which must not stop a running member.
     if (error instanceof ConfigError) return [];

@@ -12,6 +12,7 @@ test.each([
   ['a variable from --set', 'key: { file: ./k }', 'B', ['B']],
   ['other zones', 'key: { env: A }\nzones: { e: {}, w: { key: { env: W } } }', 'A', ['A', 'W']],
   ['names with %zone', 'key: { env: K_%zone }\nzones: { e: {}, w: {} }', 'K_e', ['K_e', 'K_w']],
+  ['an overridden name with %zone', 'key: { env: K_%zone }\nzone: e', 'B', ['B', 'K_e']],
   ['the variable in use if the file has become invalid', 'key: {', 'A', ['A']],
 ])('hides %s', async (_, text, env, expected) => {
   const file = join(folder, 'swarm.yaml');
