@@ -8,30 +8,79 @@ import { delimiter, join, resolve } from 'node:path';
 import type * as z from 'zod';
 import { usesLibrary } from '../../hardware/program/node-runtime.ts';
 import { SocketPathError, socketPathProblem } from '../../hardware/program/socket-path.ts';
-import { BoardError } from '../platform/board-error.ts';
-import { UserError } from '../platform/user-error.ts';
+import { shownPath } from '../platform/command-line.ts';
+import { BoardError, UserError } from '../platform/errors.ts';
 import type { BoardRole } from '../settings/default-boards.ts';
 import type { Finding } from '../settings/finding.ts';
-import { membersAt, pathText, valueAt } from '../settings/path.ts';
-import type { SchemaKit } from '../settings/schema-kit.ts';
+import { HOME, homeProblem, linkHint, membersAt, pathText, valueAt } from '../settings/path.ts';
+import { optional, rule, type SchemaKit } from '../settings/schema-kit.ts';
 import { sharedId } from '../settings/shared-id.ts';
-import { shownPath } from '../settings/shown-path.ts';
 import type {
   AllowConfig,
   ProgramBoardConfig,
+  ProgramFilesConfig,
   SocketBoardConfig,
 } from '../settings/swarm-config.ts';
 import { allowSchema, groupSchema, resolveAllow } from './allow.ts';
 import { type BodyContext, ownRobotPorts, portsOf } from './context.ts';
-import { programFolders } from './data-folder.ts';
 import type { BodyKind, ResolveContext } from './kind.ts';
-import {
-  commandSchema,
-  type FilesEntry,
-  filesSchema,
-  rejectHome,
-  resolveFiles,
-} from './program-options.ts';
+import { programFolders, withKeysHidden } from './program-environment.ts';
+
+interface FilesEntry {
+  readonly files?: readonly string[];
+  readonly requirements?: string;
+}
+
+/** Rejects a leading `~`, because no shell expands these values. */
+const rejectHome = rule(homeProblem);
+
+/** Unlike a command, a deployed path cannot be absolute, so expanding `~` would not help. */
+function deployedHomeProblem(path: string): string | null {
+  const home = HOME.exec(path)?.[0];
+  if (home === undefined) return null;
+  return (
+    `'${home}' is not expanded here, and the path must be relative to the swarm file's directory; ` +
+    `if it is outside, ${linkHint(path)}`
+  );
+}
+
+/** A program and its arguments. */
+function commandSchema({ z }: SchemaKit) {
+  return z
+    .array(z.string().regex(/\S/, { error: 'remove the blank argument' }).check(rejectHome))
+    .min(1);
+}
+
+function filesSchema({ z }: SchemaKit): z.ZodRawShape {
+  const path = z
+    .string()
+    .regex(/\S/, { error: 'specify a path, or remove the entry' })
+    .check(rule(deployedHomeProblem));
+  return {
+    files: optional(
+      z.array(path),
+      'Additional files and directories that roost flash deploys with your program, relative to the ' +
+        "swarm file. %id is replaced with the member's ID.",
+      ['./lib', './maps/%id.json'],
+    ),
+    requirements: optional(
+      path,
+      'A pip requirements file that lists the Python packages that your program needs.',
+      './requirements.txt',
+    ),
+  };
+}
+
+function resolveFiles(
+  { files, requirements }: FilesEntry,
+  { withId, folder }: ResolveContext,
+): ProgramFilesConfig {
+  return {
+    folder,
+    ...(files && { files: files.map(withId) }),
+    ...(requirements && { requirements: withId(requirements) }),
+  };
+}
 
 interface CommonEntry extends FilesEntry {
   readonly leaveMs?: number;
@@ -42,15 +91,11 @@ interface CommonEntry extends FilesEntry {
 export function leaveMsSchema({ z }: SchemaKit, role: BoardRole): z.ZodRawShape {
   if (role === 'pad') return {};
   return {
-    leaveMs: z
-      .int()
-      .positive()
-      .optional()
-      .meta({
-        description:
-          'The longest time that the robot needs to clear the pad after it is told to leave, in milliseconds.',
-        examples: [4000],
-      }),
+    leaveMs: optional(
+      z.int().positive(),
+      'The longest time that the robot needs to clear the pad after it is told to leave, in milliseconds.',
+      4000,
+    ),
   };
 }
 
@@ -89,14 +134,12 @@ export const programBody: BodyKind<ProgramBoardConfig, CommonEntry & { program: 
   schema(kit, role) {
     const example = role === 'robot' ? ['python3', './drive.py'] : ['./pad.sh'];
     return {
-      program: commandSchema(kit)
-        .optional()
-        .meta({
-          description:
-            'Your program and its arguments. Roost starts it in the directory of the swarm file, and exchanges ' +
-            "JSON lines with it over stdin and stdout. %id is replaced with the member's ID.",
-          examples: [example],
-        }),
+      program: optional(
+        commandSchema(kit),
+        'Your program and its arguments. Roost starts it in the directory of the swarm file, and exchanges ' +
+          "JSON lines with it over stdin and stdout. %id is replaced with the member's ID.",
+        example,
+      ),
       ...leaveMsSchema(kit, role),
       ...filesSchema(kit),
       ...allowSchema(kit),
@@ -122,23 +165,16 @@ export const socketBody: BodyKind<
   ...COMMON,
   options: [...COMMON.options, 'group'],
   schema: (kit, role) => ({
-    socket: kit.z
-      .string()
-      .min(1)
-      .check(rejectHome)
-      .optional()
-      .meta({
-        description:
-          "The Unix socket that your program connects to. %id is replaced with the member's ID.",
-        examples: ['./run/%id.sock'],
-      }),
-    group: groupSchema(kit)
-      .optional()
-      .meta({
-        description:
-          'The Linux group that may connect to the socket. Set it if your program runs as a different user.',
-        examples: ['rover'],
-      }),
+    socket: optional(
+      kit.z.string().min(1).check(rejectHome),
+      "The Unix socket that your program connects to. %id is replaced with the member's ID.",
+      './run/%id.sock',
+    ),
+    group: optional(
+      groupSchema(kit),
+      'The Linux group that may connect to the socket. Set it if your program runs as a different user.',
+      'rover',
+    ),
     ...leaveMsSchema(kit, role),
     ...filesSchema(kit),
   }),
@@ -162,20 +198,14 @@ export const ownBody: BodyKind<ProgramBoardConfig, CommonEntry & { run: string[]
   kinds: [],
   options: [...programBody.options, 'run'],
   schema: (kit) => ({
-    own: kit.z
-      .literal(true)
-      .optional()
-      .meta({
-        description:
-          'Marks run as a program that uses the Roost library, even if the command does not name its script.',
-        examples: [true],
-      }),
-    run: commandSchema(kit)
-      .optional()
-      .meta({
-        description: 'The same as program, for a board with own: true.',
-        examples: [['./start.sh']],
-      }),
+    own: optional(
+      kit.z.literal(true),
+      'Marks run as a program that uses the Roost library, even if the command does not name its script.',
+      true,
+    ),
+    run: optional(commandSchema(kit), 'The same as program, for a board with own: true.', [
+      './start.sh',
+    ]),
   }),
   editorRules: { own: { required: ['run'] } },
   resolve: (entry, context) => ({
@@ -208,7 +238,6 @@ async function programConnection(
   { config, self }: BodyContext,
 ) {
   if (board.kind === 'socket') return board;
-  const { withKeysHidden } = await import('./key-variables.ts');
   return withKeysHidden({ ...board, ...programFolders(config, sharedId(config, self)) }, config);
 }
 

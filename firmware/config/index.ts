@@ -3,9 +3,9 @@
  * zod, so a member imports firmware/member/index.ts instead.
  */
 
+export { shownPath } from '../platform/command-line.ts';
 export { udpAddressesOf } from '../radio/udp/file-rules.ts';
 export { boardOf, membersOnBoard, PADS_VARIABLE, padsHostedBy } from '../settings/board-of.ts';
-export type { ChargingConfig } from '../settings/charging-config.ts';
 export { configError, type Problem, problemText } from '../settings/config-error.ts';
 export { type BoardRole, isShippedBoard, shippedBoardFile } from '../settings/default-boards.ts';
 export {
@@ -56,7 +56,6 @@ export {
   withoutSecrets,
 } from '../settings/path.ts';
 export { IDENTICAL_ID } from '../settings/shared-id.ts';
-export { shownPath } from '../settings/shown-path.ts';
 export {
   type FileHints,
   parseSource,
@@ -68,6 +67,7 @@ export {
   asListed,
   type BatterySetting,
   type BoardConfig,
+  type ChargingConfig,
   isWired,
   type LinkConfig,
   type NotifyTarget,
@@ -94,7 +94,7 @@ export {
   textOf,
 } from '../settings/text/read-file.ts';
 export { type NotifyFormat, parseWebhookUrl } from '../settings/webhook-url.ts';
-export { writtenGuard } from '../settings/written-guard.ts';
+export { writtenGuard } from '../settings/written-members.ts';
 export { batteryPaths } from './battery-entry.ts';
 export {
   type BatteryField,
@@ -106,7 +106,7 @@ export { parseBoard, readBoardFile } from './board-file.ts';
 export { levelSchema, robotChargingSchema } from './charging-entry.ts';
 export { compileSwarm } from './compile.ts';
 export { deriveSettings, isDerivedAddress } from './derived-settings.ts';
-export { schemaJson } from './file-schema.ts';
+export { boardSchemaJson, jsonSchemaText, schemaJson } from './file-schema.ts';
 export { findMember } from './find-member.ts';
 export { isWiredBoard } from './hosted-pads.ts';
 export {
@@ -123,8 +123,8 @@ export {
   identicalMembersInText,
   numberingInText,
 } from './installed-numbering.ts';
-export { combinedNumbering } from './known-numbering.ts';
 export { type LoadOptions, loadSwarm, loadZones } from './load.ts';
+export { namesIn } from './locations.ts';
 export {
   lockKey,
   lockPath,
@@ -137,12 +137,10 @@ export {
   zoneLocks,
 } from './members-lock.ts';
 export { notifyPaths } from './notify-entry.ts';
-export { numberingOfStates } from './number-sources.ts';
 export { zoneSharers } from './radio-entry.ts';
 export { resolveMemberId } from './resolve-member.ts';
 export { derivedRank } from './roster.ts';
 export { swarmSchema } from './schema.ts';
-export { boardSchemaJson, jsonSchemaText } from './schema-json.ts';
 export { secretWarnings } from './secret-warnings.ts';
 export { applySettings } from './settings.ts';
 export { checkAgainst } from './shape.ts';
@@ -159,9 +157,10 @@ export {
   measuredEntry,
   unmeasuredBatteryHints,
 } from './stated-battery.ts';
-export type { StoredNumbering } from './stored-numbering.ts';
+export { numberingOfStates, type StoredNumbering, statesOf } from './stored-numbering.ts';
 export { validateTimes } from './validate.ts';
 export { validateCharging } from './validate-charging.ts';
 export { misleadingValues, simulatedAmongReal } from './warnings.ts';
+export { combinedNumbering } from './zone-numbers.ts';
 export { withoutZone } from './zone-setting.ts';
 export { NOT_OF_ZONES, readZones } from './zones.ts';
