@@ -118,7 +118,7 @@ function lockAt(path: string): MembersLock | null {
 export function parseLock(text: string): MembersLock | null {
   try {
     const value: unknown = JSON.parse(text.trim());
-    if (LOCK(value) !== null) return null;
+    if (!LOCK.fits(value)) return null;
     const { zones } = value as { readonly zones: MembersLock };
     const isValid = ({ members, boards = members }: ZoneLock): boolean =>
       isNumbering(members) && isNumbering(boards);

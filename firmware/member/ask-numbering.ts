@@ -1,7 +1,7 @@
 /** Asks a zone's members for their numbering, through the telemetry broker. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import { byName, fields, list, maybe, TEXT } from '../../src/common/shape.ts';
+import { ANY, byName, fields, list, maybe, TEXT } from '../../src/common/shape.ts';
 import { isRobot, memberIds } from '../../src/protocol/index.ts';
 import type { MemberStatus } from '../../src/roles/index.ts';
 import type { KeyRing } from '../../src/wire/keyring.ts';
@@ -116,14 +116,14 @@ type ShownMembers = Pick<MemberStatus, 'pads' | 'roster'>;
 
 const STATE = fields({
   pads: list(fields({ pad: TEXT })),
-  roster: maybe(fields({ robots: byName(() => null) })),
+  roster: maybe(fields({ robots: byName(ANY) })),
 } satisfies Record<keyof ShownMembers, unknown>);
 
 /** Null unless the payload is the state of a member of this zone. */
 function stateIn(payload: Uint8Array | undefined, zone: string): ShownMembers | null {
   try {
     const state = JSON.parse(Buffer.from(payload ?? []).toString());
-    return STATE(state) === null && state.zone === zone ? state : null;
+    return STATE.fits(state) && state.zone === zone ? state : null;
   } catch {
     return null;
   }

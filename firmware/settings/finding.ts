@@ -3,6 +3,7 @@
  * of the file or to a --set option.
  */
 
+import type { Issue } from '../../src/common/json.ts';
 import type { Problem } from './config-error.ts';
 import { type Path, pathText, startsWith } from './path.ts';
 import type { Source } from './source.ts';
@@ -22,16 +23,7 @@ export interface Setting {
   readonly misreadings?: readonly Problem[];
 }
 
-export interface Finding {
-  readonly path: Path;
-  /** Point at the key instead of its value. */
-  readonly atKey?: boolean;
-  /**
-   * Other settings involved. If one was given with --set, the problem is located at that option.
-   */
-  readonly also?: readonly Path[];
-  readonly what: string;
-  readonly fix: string;
+export interface Finding extends Issue {
   /** A better message from the unquoted value as typed, which YAML turns from 18.30 into 18.3. */
   readonly withTyped?: (typed: string) => Pick<Finding, 'what' | 'fix'>;
 }

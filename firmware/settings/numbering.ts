@@ -89,7 +89,7 @@ const MEMBERS = list(
 
 /** Validates a value from a file or a message. */
 export function isNumbering(value: unknown): value is Numbering {
-  if (MEMBERS(value) !== null) return false;
+  if (!MEMBERS.fits(value)) return false;
   const members = value as Numbering;
   return isWellFormed(members) && members.every(({ id }) => NAME_PATTERN.test(id));
 }

@@ -1,30 +1,15 @@
 /** Paths into the configuration, such as `robots.0.board`, and how messages print its values. */
 
 import { homedir } from 'node:os';
+import { isObject, type Path, valueAt } from '../../src/common/json.ts';
 import { plainLine } from '../../src/common/plain-text.ts';
 import { withoutSecrets } from '../../src/runtime/credentials.ts';
 import { quoted } from '../platform/shell-word.ts';
 
-export { withoutSecrets };
-
-export type Path = readonly (string | number)[];
+export { isObject as isMapping, type Path, valueAt, withoutSecrets };
 
 export function pathText(path: Path): string {
   return path.join('.');
-}
-
-/** The value at `path`, or undefined. */
-export function valueAt(value: unknown, path: Path): unknown {
-  let at = value;
-  for (const part of path) {
-    if (typeof at !== 'object' || at === null || !Object.hasOwn(at, part)) return undefined;
-    at = (at as Record<string | number, unknown>)[part];
-  }
-  return at;
-}
-
-export function isMapping(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 /** The entries of a list of members in a swarm file that may be invalid, with their paths. */
@@ -109,7 +94,7 @@ export function inline(value: unknown): string {
     return /^[\w./-]+$/.test(text) && !isOtherThanText(text) ? text : JSON.stringify(text);
   }
   if (Array.isArray(value)) return `[${value.map(inline).join(', ')}]`;
-  if (isMapping(value)) {
+  if (isObject(value)) {
     const pairs = Object.entries(value).map(([key, part]) => `${key}: ${inline(part)}`);
     return pairs.length === 0 ? '{}' : `{ ${pairs.join(', ')} }`;
   }

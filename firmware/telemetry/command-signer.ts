@@ -153,7 +153,7 @@ function withReceivedKeys(ring: KeyRing, config: SwarmConfig, member: string): K
 
 /** Any client can publish a reply, so its data is validated. */
 function challengeIn(reply: ReceivedReply | null): Challenge | null {
-  if (reply?.code !== 'stale-challenge' || CHALLENGE(reply.data) !== null) return null;
+  if (reply?.code !== 'stale-challenge' || !CHALLENGE.fits(reply.data)) return null;
   const offer = reply.data as Challenge;
   return CHALLENGE_PATTERN.test(offer.challenge) ? offer : null;
 }

@@ -43,7 +43,7 @@ export function parseReport(
   if (payload.length > MAX_BYTES) return null;
   try {
     const value = JSON.parse(Buffer.from(payload).toString());
-    if (MESSAGE(value) !== null || !isNumbering(value.members)) return null;
+    if (!MESSAGE.fits(value) || !isNumbering(value.members)) return null;
     const report = { members: value.members, isGiven: value.given, isDeployed: value.deployed };
     const claimed = utf8.encode(value.signature);
     const isSigned = ring.keys.some(({ key }) => {

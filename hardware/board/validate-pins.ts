@@ -3,15 +3,16 @@
  * pins assigned twice, and pins that would switch something on while the board boots.
  */
 
+import { type Issue, type Path, valueAt } from '../../src/common/json.ts';
 import type { BoardModel, Level, Pin } from './board.ts';
 import { isModel, MODELS, type PinUse, pinsFor } from './pins.ts';
-import { at, type BoardIssue, type BoardPath, isPresent, textAt } from './validation-issue.ts';
+import { isPresent, textAt } from './raw-values.ts';
 
 /** Returns the name that was probably meant, or null. */
 export type Nearest = (name: string, names: readonly string[]) => string | null;
 
-export function validatePins(value: unknown, nearest: Nearest): BoardIssue[] {
-  const model = at(value, ['model']);
+export function validatePins(value: unknown, nearest: Nearest): Issue[] {
+  const model = valueAt(value, ['model']);
   const claims = claimsIn(value, isModel(model) ? model : null);
   const twice = validateUniquePins(claims);
   if (!isModel(model)) return twice;
@@ -34,7 +35,7 @@ interface PinContext {
 
 interface Claim {
   readonly pin: Pin;
-  readonly path: BoardPath;
+  readonly path: Path;
   readonly isBus: boolean;
 }
 
@@ -51,9 +52,9 @@ function claimsIn(value: unknown, model: BoardModel | null): Claim[] {
 }
 
 /** I2C devices share the bus pins. Every other use is exclusive. */
-function validateUniquePins(claims: readonly Claim[]): BoardIssue[] {
+function validateUniquePins(claims: readonly Claim[]): Issue[] {
   const first = new Map<Pin, Claim>();
-  const issues: BoardIssue[] = [];
+  const issues: Issue[] = [];
   for (const claim of claims) {
     const earlier = first.get(claim.pin);
     if (earlier === undefined) first.set(claim.pin, claim);
@@ -73,7 +74,7 @@ function validateUniquePins(claims: readonly Claim[]): BoardIssue[] {
   return issues;
 }
 
-function validatePin(pin: Pin, setting: PinSetting, context: PinContext): BoardIssue | null {
+function validatePin(pin: Pin, setting: PinSetting, context: PinContext): Issue | null {
   const { path, use } = setting;
   const { name, pins, range, taken } = MODELS[context.model];
   if (pinsFor(context.model, use).length === 0) return unsupportedUse(path, use);
@@ -106,7 +107,7 @@ function freePins(use: PinUse, { model, used }: PinContext): string {
 }
 
 /** A capability that no pin of the board has: a Raspberry Pi has only digital I/O. */
-function unsupportedUse(path: BoardPath, use: PinUse): BoardIssue {
+function unsupportedUse(path: Path, use: PinUse): Issue {
   if (use === 'pwm') {
     const what = 'PWM is not supported on the GPIO pins of a Raspberry Pi';
     return {
@@ -125,11 +126,11 @@ function unsupportedUse(path: BoardPath, use: PinUse): BoardIssue {
 }
 
 /** No output may be active between power-on and the start of the program. */
-function validateBootLevels(value: unknown, context: PinContext): BoardIssue[] {
+function validateBootLevels(value: unknown, context: PinContext): Issue[] {
   const { name, pins } = MODELS[context.model];
-  const pulled = (path: BoardPath) => pins.get(textAt(value, path) ?? '')?.atStart;
-  const issues: BoardIssue[] = [];
-  const refuse = (path: BoardPath, what: string, isRight: (pin: Pin) => boolean) => {
+  const pulled = (path: Path) => pins.get(textAt(value, path) ?? '')?.atStart;
+  const issues: Issue[] = [];
+  const refuse = (path: Path, what: string, isRight: (pin: Pin) => boolean) => {
     const right = pinsFor(context.model, 'output').filter((pin) => isRight(pin));
     const free = right.filter((pin) => !context.used.has(pin));
     issues.push({ path, what, fix: `use one of ${free.join(', ')}` });
@@ -159,15 +160,15 @@ function validateBootLevels(value: unknown, context: PinContext): BoardIssue[] {
 }
 
 interface PinSetting {
-  readonly path: BoardPath;
+  readonly path: Path;
   readonly use: PinUse;
 }
 
 /** Every setting that can name a pin, for a robot or a pad. A given file has only some of them. */
 function pinSettings(value: unknown): PinSetting[] {
   const contact = (...path: string[]): PinSetting => {
-    const closed = at(value, [...path, 'closed']) ?? 'low';
-    const isPulledUp = at(value, [...path, 'pullUp']) ?? closed === 'low';
+    const closed = valueAt(value, [...path, 'closed']) ?? 'low';
+    const isPulledUp = valueAt(value, [...path, 'pullUp']) ?? closed === 'low';
     return { path: [...path, 'pin'], use: isPulledUp === true ? 'pull-up' : 'input' };
   };
   const analog = (...path: string[]): PinSetting => ({ path: [...path, 'pin'], use: 'analog' });
@@ -194,7 +195,7 @@ function pinSettings(value: unknown): PinSetting[] {
 }
 
 /** The settings in this file that name a device on the I2C bus. */
-function busSettings(value: unknown): BoardPath[] {
+function busSettings(value: unknown): Path[] {
   const holders = [['battery', 'volts'], ['battery', 'current'], ['current']];
   const paths = holders.flatMap((path) => ['ina219', 'hwmon'].map((key) => [...path, key]));
   return paths.filter((path) => isPresent(value, path));
@@ -202,5 +203,5 @@ function busSettings(value: unknown): BoardPath[] {
 
 /** The level that closes the relay. */
 function closingLevel(value: unknown): Level {
-  return at(value, ['relay', 'closed']) === 'low' ? 'low' : 'high';
+  return valueAt(value, ['relay', 'closed']) === 'low' ? 'low' : 'high';
 }

@@ -6,22 +6,16 @@
  * reported together with the schema's.
  */
 
+import { type Issue, type Path, valueAt } from '../../src/common/json.ts';
 import { DEFAULTS } from './complete.ts';
 import { isArduino, isModel, MODELS } from './pins.ts';
+import { isPresent, numberAt, textAt } from './raw-values.ts';
 import { type Nearest, validatePins } from './validate-pins.ts';
-import {
-  at,
-  type BoardIssue,
-  type BoardPath,
-  isPresent,
-  numberAt,
-  textAt,
-} from './validation-issue.ts';
 
-export type { BoardIssue, Nearest };
+export type { Issue, Nearest };
 
 /** Validates a robot's or a pad's board. `nearest` suggests a correction for a misspelled name. */
-export function validateBoard(value: unknown, nearest: Nearest): BoardIssue[] {
+export function validateBoard(value: unknown, nearest: Nearest): Issue[] {
   return [
     ...validatePins(value, nearest),
     ...validateSensors(value),
@@ -32,11 +26,11 @@ export function validateBoard(value: unknown, nearest: Nearest): BoardIssue[] {
   ];
 }
 
-const SENSORS: readonly BoardPath[] = [['battery', 'volts'], ['battery', 'current'], ['current']];
+const SENSORS: readonly Path[] = [['battery', 'volts'], ['battery', 'current'], ['current']];
 
 /** An Arduino has no hwmon files, and a Raspberry Pi leaves its I2C bus to the kernel. */
-function validateSensors(value: unknown): BoardIssue[] {
-  const model = at(value, ['model']);
+function validateSensors(value: unknown): Issue[] {
+  const model = valueAt(value, ['model']);
   if (!isModel(model)) return [];
   const [unsupported, supported] = isArduino(model) ? ['hwmon', 'ina219'] : ['ina219', 'hwmon'];
   const why = isArduino(model)
@@ -51,16 +45,16 @@ function validateSensors(value: unknown): BoardIssue[] {
   });
 }
 
-function validateDeadMan(value: unknown): BoardIssue[] {
-  const model = at(value, ['model']);
+function validateDeadMan(value: unknown): Issue[] {
+  const model = valueAt(value, ['model']);
   if (!isModel(model) || isArduino(model)) return [];
-  if (at(value, ['board']) === 'robot' && !isPresent(value, ['deadMan'])) {
+  if (valueAt(value, ['board']) === 'robot' && !isPresent(value, ['deadMan'])) {
     const what = `a robot on ${MODELS[model].name} requires deadMan, because its motors keep running if Roost crashes`;
     const fix =
       'wire a dead-man timer and add deadMan: { pulse: { pin: GPIO23 } }, or accept the risk with deadMan: none';
     return [{ path: ['deadMan'], what, fix }];
   }
-  const isWord = at(value, ['deadMan']) === 'firmware';
+  const isWord = valueAt(value, ['deadMan']) === 'firmware';
   const path = isWord ? ['deadMan'] : ['deadMan', 'firmware'];
   if (!isPresent(value, path)) return [];
   const what = `${MODELS[model].name} cannot run Roost's Arduino firmware`;
@@ -71,19 +65,18 @@ function validateDeadMan(value: unknown): BoardIssue[] {
 /** The maximum bus voltage of an INA219 (SBOS448, section 1). */
 const BUS_VOLTS = 26;
 
-function validateBattery(value: unknown): BoardIssue[] {
+function validateBattery(value: unknown): Issue[] {
   return [...validateShunts(value), ...validateVoltageOrder(value)];
 }
 
 /** Voltage and current sensors at the same address are one device, with one shunt. */
-function validateShunts(value: unknown): BoardIssue[] {
+function validateShunts(value: unknown): Issue[] {
   const [volts, current] = [
     ['battery', 'volts', 'ina219'],
     ['battery', 'current', 'ina219'],
   ] as const;
   if (!isPresent(value, volts) || !isPresent(value, current)) return [];
-  const of = (path: BoardPath, key: string, absent: number) =>
-    numberAt(value, [...path, key], absent);
+  const of = (path: Path, key: string, absent: number) => numberAt(value, [...path, key], absent);
   const address = of(current, 'address', DEFAULTS.ina219Address);
   if (of(volts, 'address', DEFAULTS.ina219Address) !== address) return [];
   const ohms = of(current, 'shuntOhms', DEFAULTS.shuntOhms);
@@ -99,11 +92,11 @@ function validateShunts(value: unknown): BoardIssue[] {
   ];
 }
 
-function validateVoltageOrder(value: unknown): BoardIssue[] {
+function validateVoltageOrder(value: unknown): Issue[] {
   const number = (key: string) => numberAt(value, ['battery', key], null);
   const [empty, full] = [number('emptyVolts'), number('fullVolts')];
   const [lowest, highest] = [number('lowestVolts'), number('highestVolts')];
-  const issues: BoardIssue[] = [];
+  const issues: Issue[] = [];
   const refuse = (key: string, other: string, what: string, fix: string) =>
     issues.push({ path: ['battery', key], also: [['battery', other]], what, fix });
   if (empty !== null && full !== null && empty >= full) {
@@ -139,7 +132,7 @@ function validateVoltageOrder(value: unknown): BoardIssue[] {
 }
 
 /** A voltage above the sensor's rating would destroy it. */
-function validateSensorVoltage(value: unknown, fullVolts: number): BoardIssue[] {
+function validateSensorVoltage(value: unknown, fullVolts: number): Issue[] {
   const also = [['battery', 'fullVolts']];
   const ina219 = ['battery', 'volts', 'ina219'];
   if (isPresent(value, ina219) && fullVolts > BUS_VOLTS) {
@@ -167,14 +160,14 @@ function rounded(number: number): number {
   return Math.ceil(number * 100) / 100;
 }
 
-function validateDrive(value: unknown): BoardIssue[] {
+function validateDrive(value: unknown): Issue[] {
   return [...validateMotors(value), ...validateDriveLimits(value)];
 }
 
-function validateMotors(value: unknown): BoardIssue[] {
+function validateMotors(value: unknown): Issue[] {
   const pwm = (side: string) => textAt(value, ['drive', side, 'pwm']);
   const hasMotor = (side: string) => textAt(value, ['drive', side, 'direction']) !== null;
-  const issues: BoardIssue[] = [];
+  const issues: Issue[] = [];
   for (const side of ['left', 'right']) {
     const path = ['drive', side];
     if (!hasMotor(side) || pwm(side) !== null) continue;
@@ -204,10 +197,10 @@ function validateMotors(value: unknown): BoardIssue[] {
   return issues;
 }
 
-function validateDriveLimits(value: unknown): BoardIssue[] {
+function validateDriveLimits(value: unknown): Issue[] {
   const leaveMs = numberAt(value, ['drive', 'leaveMs'], DEFAULTS.leaveMs);
   const clearMs = numberAt(value, ['drive', 'clearMs'], DEFAULTS.clearMs);
-  const issues: BoardIssue[] = [];
+  const issues: Issue[] = [];
   if (leaveMs !== null && clearMs !== null && clearMs >= leaveMs) {
     issues.push({
       path: ['drive', 'clearMs'],
@@ -223,8 +216,8 @@ function validateDriveLimits(value: unknown): BoardIssue[] {
   ];
 }
 
-function validatePad(value: unknown): BoardIssue[] {
-  const issues: BoardIssue[] = [];
+function validatePad(value: unknown): Issue[] {
+  const issues: Issue[] = [];
   const minAmps = numberAt(value, ['minAmps'], DEFAULTS.minAmps);
   const maxAmps = numberAt(value, ['maxAmps'], DEFAULTS.maxAmps);
   if (minAmps !== null && maxAmps !== null && minAmps >= maxAmps) {
@@ -256,19 +249,14 @@ function validatePad(value: unknown): BoardIssue[] {
 const SHUNT_VOLTS = 0.32;
 
 /** A limit without a sensor would only suggest a protection that does not exist. */
-function validateHasSensor(value: unknown, limit: BoardPath, sensor: BoardPath): BoardIssue[] {
+function validateHasSensor(value: unknown, limit: Path, sensor: Path): Issue[] {
   if (!isPresent(value, limit) || isPresent(value, sensor)) return [];
   const what = `${limit.join('.')} requires a current sensor`;
   return [{ path: limit, atKey: true, what, fix: `remove it, or add ${sensor.join('.')}` }];
 }
 
 /** A sensor that saturates below the limit could never trigger it. */
-function validateSensorRange(
-  value: unknown,
-  limit: BoardPath,
-  absent: number,
-  sensor: BoardPath,
-): BoardIssue[] {
+function validateSensorRange(value: unknown, limit: Path, absent: number, sensor: Path): Issue[] {
   const amps = numberAt(value, limit, absent);
   const max = maxSensorAmps(value, sensor);
   if (amps === null || max === null || amps < max) return [];
@@ -283,7 +271,7 @@ function validateSensorRange(
   ];
 }
 
-function maxSensorAmps(value: unknown, sensor: BoardPath): number | null {
+function maxSensorAmps(value: unknown, sensor: Path): number | null {
   const ina219 = [...sensor, 'ina219'];
   if (isPresent(value, ina219)) {
     const ohms = numberAt(value, [...ina219, 'shuntOhms'], DEFAULTS.shuntOhms);

@@ -5,16 +5,26 @@
  * untrusted. Invalid messages are dropped and counted by reason. Nothing here throws.
  */
 
+import type { JsonObject } from '../../src/common/json.ts';
+import {
+  either,
+  fields,
+  list,
+  matching,
+  oneOf,
+  orNull,
+  type Shape,
+  WHOLE,
+} from '../../src/common/shape.ts';
 import { MAX_ROBOTS } from '../../src/protocol/index.ts';
 import { rowOf, type WordTable } from '../../src/runtime/received.ts';
 import { type EventRecord, isRecord } from '../../src/runtime/trace.ts';
-import { DROP_REASONS, type DropReason } from '../view/drops.ts';
-import type { MemberState, Telemetry } from '../view/telemetry.ts';
-import * as read from './fields.ts';
-import { time } from './fields.ts';
-import { type JsonBounds, type JsonFields, readJson } from './json.ts';
-import { readState } from './state.ts';
-import { acknowledgedMember, isId, type MemberTopic, readTopic, topicsOf } from './topic.ts';
+import type { Telemetry } from '../view/telemetry.ts';
+import { DROP_REASONS, type DropReason } from '../view/telemetry.ts';
+import { FENCE, ID, LINE, NUMBER, PERCENT, TIME, WORD } from './fields.ts';
+import { type JsonBounds, readJson } from './json.ts';
+import { MEMBER_STATE } from './state.ts';
+import { acknowledgedMember, type MemberTopic, readTopic, topicsOf } from './topic.ts';
 
 interface IngestOptions {
   readonly swarm: string;
@@ -108,9 +118,9 @@ function readAvailability(
 function readAcknowledgement(id: string, payload: Uint8Array): Telemetry | DropReason {
   const given = readJson(payload, LOOKED);
   if (typeof given === 'string') return given;
-  const atMs = time(given.atMs);
+  const atMs = TIME.read(given.atMs);
   if (atMs === undefined) return 'malformed';
-  const stateT = time(given.stateT);
+  const stateT = TIME.read(given.stateT);
   return { what: 'looked', id, atMs, ...(stateT !== undefined && { stateT }) };
 }
 
@@ -121,8 +131,8 @@ function readMemberState(
 ): Telemetry | DropReason {
   const given = readJson(payload, STATE);
   if (typeof given === 'string') return given;
-  if (namesOtherMember(given, 'id', id)) return 'wrong-sender';
-  const state: MemberState | undefined = readState(given);
+  if (Object.hasOwn(given, 'id') && given.id !== id) return 'wrong-sender';
+  const state = MEMBER_STATE.read(given);
   return state ? { what: 'state', kind, id, state, retained } : 'malformed';
 }
 
@@ -134,40 +144,35 @@ function readMemberEvent({ kind, id }: MemberTopic, payload: Uint8Array): Teleme
   return event.from === id ? { what: 'event', kind, id, event } : 'wrong-sender';
 }
 
-/** Whether the field names a member other than the topic's. */
-function namesOtherMember(given: JsonFields, field: string, id: string): boolean {
-  return Object.hasOwn(given, field) && given[field] !== id;
-}
-
 const MAX_FIELDS = 40;
 const FIELD_NAME = /^[A-Za-z][A-Za-z0-9]{0,31}$/;
 
 /** A member that is not in the sender's roster appears as its number. */
-const NUMBERED = /^#\d{1,3}$/;
-const member: read.Reader<string> = (value) =>
-  isId(value) || (typeof value === 'string' && NUMBERED.test(value)) ? value : undefined;
+const member = either(ID, matching(/^#\d{1,3}$/));
 
 /** Any other field may hold any scalar, whatever its declared type. */
-const KNOWN: WordTable<keyof EventRecord, read.Reader<unknown>> = {
-  pad: read.id,
-  epoch: read.count,
-  fence: read.fence,
-  number: read.list(read.count, 2),
-  urgency: read.count,
-  to: read.orNull(member),
+const KNOWN: WordTable<keyof EventRecord, Shape> = {
+  pad: ID,
+  epoch: WHOLE,
+  fence: FENCE,
+  number: list(WHOLE, 2),
+  urgency: WHOLE,
+  to: orNull(member),
   robot: member,
   member,
-  leader: read.orNull(member),
-  queue: read.list(member, MAX_ROBOTS),
-  until: read.time,
-  reason: read.text,
-  code: read.word,
-  phase: read.word,
-  battery: read.orNull(read.percent),
-  via: read.id,
+  leader: orNull(member),
+  queue: list(member, MAX_ROBOTS),
+  until: TIME,
+  reason: LINE,
+  code: WORD,
+  phase: WORD,
+  battery: orNull(PERCENT),
+  via: ID,
 };
 
-const STAMP: ReadonlySet<string> = new Set(['v', 't', 'mono', 'from', 'boot', 'seq', 'event']);
+const STAMP = { v: oneOf(1), t: TIME, mono: TIME, from: ID, boot: WHOLE, seq: WHOLE, event: WORD };
+const STAMPED = fields(STAMP);
+const MAX_KEYS = Object.keys(STAMP).length + MAX_FIELDS;
 
 /**
  * Validates messages on the event topic (docs/reference/mqtt.md). Known fields must have their
@@ -175,24 +180,15 @@ const STAMP: ReadonlySet<string> = new Set(['v', 't', 'mono', 'from', 'boot', 's
  * and other unknown fields are omitted.
  * Undefined if the event is invalid, or of a kind that belongs only in traces.
  */
-function readEvent(given: JsonFields): EventRecord | undefined {
-  const { event } = given;
-  const name = read.word(event);
-  const t = read.time(given.t);
-  const mono = read.time(given.mono);
-  const from = read.id(given.from);
-  const boot = read.count(given.boot);
-  const seq = read.count(given.seq);
-  if (name === undefined || isRecord(name) || given.v !== 1) return undefined;
-  if (t === undefined || mono === undefined || from === undefined) return undefined;
-  if (boot === undefined || seq === undefined) return undefined;
-  const fields = Object.keys(given);
-  if (fields.length > STAMP.size + MAX_FIELDS) return undefined;
-  const record: Record<string, unknown> = { v: 1, t, mono, from, boot, seq, event: name };
-  for (const field of fields) {
-    if (STAMP.has(field)) continue;
+function readEvent(given: JsonObject): EventRecord | undefined {
+  const stamp = STAMPED.read(given);
+  const keys = Object.keys(given);
+  if (stamp === undefined || isRecord(stamp.event) || keys.length > MAX_KEYS) return undefined;
+  const record: Record<string, unknown> = stamp;
+  for (const field of keys) {
+    if (Object.hasOwn(STAMP, field)) continue;
     const known = rowOf(KNOWN, field);
-    const result = known ? known(given[field]) : simple(field, given[field]);
+    const result = known ? known.read(given[field]) : simple(field, given[field]);
     if (result !== undefined) record[field] = result;
     else if (known) return undefined;
   }
@@ -202,5 +198,5 @@ function readEvent(given: JsonFields): EventRecord | undefined {
 function simple(field: string, value: unknown): unknown {
   if (!FIELD_NAME.test(field) || field in Object.prototype) return undefined;
   if (value === null || typeof value === 'boolean') return value;
-  return typeof value === 'string' ? read.text(value) : read.number(value);
+  return typeof value === 'string' ? LINE.read(value) : NUMBER.read(value);
 }

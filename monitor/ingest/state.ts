@@ -1,13 +1,36 @@
 /** Validates messages on the state topic. Fields that the view does not use are omitted. */
 
 import { isDisplayName } from '../../src/common/display-name.ts';
+import { parseJson, valueAt } from '../../src/common/json.ts';
+import {
+  FLAG,
+  fields,
+  list,
+  matching,
+  oneOf,
+  orNull,
+  TEXT,
+  WHOLE,
+} from '../../src/common/shape.ts';
 import { MAX_PADS, MAX_ROBOTS } from '../../src/protocol/index.ts';
 import { type BatteryFacts, GAUGE_KINDS } from '../../src/roles/index.ts';
-import type { LinkStatus } from '../../src/runtime/member-state.ts';
+import type { BridgeStatus, LinkStatus } from '../../src/runtime/member-state.ts';
 import type { WaitReport } from '../../src/runtime/reason-text.ts';
 import type { ProgramError, Software } from '../../src/runtime/software.ts';
 import type { AlarmReport, MemberState, PadReport, Reported } from '../view/telemetry.ts';
-import * as read from './fields.ts';
+import {
+  FENCE,
+  ID,
+  LINE,
+  lenient,
+  NUMBER,
+  PERCENT,
+  SPOT,
+  someFields,
+  TIME,
+  table,
+  WORD,
+} from './fields.ts';
 
 /** More than the number of frame kinds or drop reasons. */
 const MAX_KINDS = 64;
@@ -18,142 +41,143 @@ const MAX_LINKS = 16;
 /** More than a member can have at once. */
 const MAX_ALARMS = 32;
 
-const counts = read.table(read.word, read.count, MAX_KINDS);
-const byPad = read.table(read.id, read.number, MAX_PADS);
+const counts = table(WORD, WHOLE, MAX_KINDS);
+const byPad = table(ID, NUMBER, MAX_PADS);
 
-const pad = read.fields<PadReport>(
+const pad = someFields<PadReport>(
   {
-    pad: read.id,
-    fence: read.fence,
-    holder: read.orNull(read.id),
-    queue: read.list(read.id, MAX_ROBOTS),
-    occupied: read.flag,
-    lease: read.orNull(read.id),
-    needsController: read.flag,
-    cleared: read.list(read.id, MAX_ROBOTS),
-    service: read.word,
+    pad: ID,
+    fence: FENCE,
+    holder: orNull(ID),
+    queue: list(ID, MAX_ROBOTS),
+    occupied: FLAG,
+    lease: orNull(ID),
+    needsController: FLAG,
+    cleared: list(ID, MAX_ROBOTS),
+    service: WORD,
   },
   ['pad'],
 );
 
-const waiting = read.fields<WaitReport>(
-  { pad: read.id, reason: read.word, position: read.count, secondsLeft: read.orNull(read.count) },
+const waiting = someFields<WaitReport>(
+  { pad: ID, reason: WORD, position: WHOLE, secondsLeft: orNull(WHOLE) },
   ['pad', 'reason', 'position'],
 );
 
-const alarm = read.fields<AlarmReport>(
+const alarm = someFields<AlarmReport>(
   // A pad with an older swarm file may know a robot only by its number, such as `#4`.
   {
-    code: read.word,
-    reason: read.text,
-    pad: read.id,
-    robot: (value) => read.id(value) ?? null,
-    resting: read.list(read.id, MAX_ROBOTS),
+    code: WORD,
+    reason: LINE,
+    pad: ID,
+    robot: lenient(ID),
+    resting: list(ID, MAX_ROBOTS),
   },
   ['code'],
 );
 
-const link = read.fields<LinkStatus>(
-  { name: read.text, transport: read.word, up: read.flag, reason: read.orNull(read.text) },
-  ['name', 'transport', 'up', 'reason'],
-);
+const link = fields<LinkStatus>({ name: LINE, transport: WORD, up: FLAG, reason: orNull(LINE) });
 
+const checksum = matching(/^[0-9a-f]{1,64}$/);
 const VERSION = /^\d{1,9}\.\d{1,9}\.\d{1,9}(?:[-+][\w.+-]{1,40})?$/;
 
-const software = read.fields<Software>(
+const software = someFields<Software>(
   {
-    version: (value) => (typeof value === 'string' && VERSION.test(value) ? value : undefined),
-    deployment: read.count,
-    installedAtMs: read.time,
-    programAtMs: read.time,
-    settingsAtMs: read.time,
+    version: matching(VERSION),
+    deployment: WHOLE,
+    installedAtMs: TIME,
+    programAtMs: TIME,
+    settingsAtMs: TIME,
     program: checksum,
     programGroup: checksum,
     settings: checksum,
-    trial: read.flag,
-    rolledBack: read.text,
+    trial: FLAG,
+    rolledBack: LINE,
   },
   ['version'],
 );
 
-const programError = read.fields<ProgramError>({ text: read.text, atMs: read.time }, [
-  'text',
-  'atMs',
-]);
+const programError = fields<ProgramError>({ text: LINE, atMs: TIME });
 
-const batteryFacts = read.fields<BatteryFacts>({
-  gauge: (value) => GAUGE_KINDS.find((kind) => kind === value),
-  gaugeFrom: (value) => (['file', 'body', 'learned'] as const).find((from) => from === value),
-  statedChargeSeconds: read.count,
-  estimatedChargeSeconds: read.count,
-  fullPercent: read.percent,
+const batteryFacts = someFields<BatteryFacts>({
+  gauge: oneOf(...GAUGE_KINDS),
+  gaugeFrom: oneOf('file', 'body', 'learned'),
+  statedChargeSeconds: WHOLE,
+  estimatedChargeSeconds: WHOLE,
+  fullPercent: PERCENT,
 });
 
-function checksum(value: unknown): string | undefined {
-  return typeof value === 'string' && /^[0-9a-f]{1,64}$/.test(value) ? value : undefined;
-}
-
-/** Returns undefined for an invalid state. */
-export const readState = read.fields<MemberState>({
+export const MEMBER_STATE = someFields<MemberState>({
   // A member is still monitored if only its name is unusable.
-  name: (value) => (typeof value === 'string' && isDisplayName(value) ? value : null),
-  zone: read.id,
-  t: read.time,
-  mono: read.time,
-  phase: read.word,
-  battery: read.orNull(read.percent),
-  place: read.word,
-  at: read.spot,
-  charging: read.orNull(read.flag),
-  power: read.flag,
-  contact: read.orNull(read.flag),
-  fault: read.orNull(read.text),
-  faultCode: read.word,
-  isStarting: read.flag,
+  name: lenient(TEXT.map((name) => (isDisplayName(name) ? name : null))),
+  zone: ID,
+  t: TIME,
+  mono: TIME,
+  phase: WORD,
+  battery: orNull(PERCENT),
+  place: WORD,
+  at: SPOT,
+  charging: orNull(FLAG),
+  power: FLAG,
+  contact: orNull(FLAG),
+  fault: orNull(LINE),
+  faultCode: WORD,
+  isStarting: FLAG,
   admittedAtMs: byPad,
-  alarm: read.orNull(read.text),
-  alarmCode: read.word,
-  alarmPad: read.id,
-  alarms: read.list(alarm, MAX_ALARMS),
-  held: read.flag,
-  disabled: read.flag,
-  parkedBy: read.word,
-  standby: read.flag,
-  runSeconds: read.count,
-  chargeSeconds: read.count,
-  batteryFacts: (value) => batteryFacts(value) ?? null,
-  chargeSecondsLeft: read.count,
-  working: read.flag,
-  restReason: (value) => read.word(value) ?? null,
-  waiting: read.orNull(waiting),
-  waking: read.flag,
-  boot: read.count,
-  standing: read.word,
-  leader: read.orNull(read.id),
-  epoch: read.count,
-  via: read.id,
-  member: read.flag,
-  history: read.id,
-  roster: read.fields<Reported<'roster'>>({
-    version: read.count,
-    join: read.fields<NonNullable<Reported<'roster'>['join']>>({
-      epoch: read.count,
-      out: read.list(read.id, MAX_ROBOTS + MAX_PADS),
+  alarm: orNull(LINE),
+  alarmCode: WORD,
+  alarmPad: ID,
+  alarms: list(alarm, MAX_ALARMS),
+  held: FLAG,
+  disabled: FLAG,
+  parkedBy: WORD,
+  standby: FLAG,
+  runSeconds: WHOLE,
+  chargeSeconds: WHOLE,
+  batteryFacts: lenient(batteryFacts),
+  chargeSecondsLeft: WHOLE,
+  working: FLAG,
+  restReason: lenient(WORD),
+  waiting: orNull(waiting),
+  waking: FLAG,
+  boot: WHOLE,
+  standing: WORD,
+  leader: orNull(ID),
+  epoch: WHOLE,
+  via: ID,
+  member: FLAG,
+  history: ID,
+  roster: someFields<Reported<'roster'>>({
+    version: WHOLE,
+    join: someFields<NonNullable<Reported<'roster'>['join']>>({
+      epoch: WHOLE,
+      out: list(ID, MAX_ROBOTS + MAX_PADS),
     }),
-    removed: read.list(read.id, MAX_ROBOTS),
-    retired: read.list(read.id, MAX_PADS),
-    robots: read.table(read.id, read.number, MAX_ROBOTS),
+    removed: list(ID, MAX_ROBOTS),
+    retired: list(ID, MAX_PADS),
+    robots: table(ID, NUMBER, MAX_ROBOTS),
   }),
-  pads: read.list(pad, MAX_PADS),
-  links: read.list(link, MAX_LINKS),
-  software: (value) => software(value) ?? null,
-  programError: (value) => programError(value) ?? null,
-  frames: read.fields<Reported<'frames'>>({ sent: counts, heard: counts, dropped: counts }),
-  health: read.fields<Reported<'health'>>({
-    retries: read.count,
-    roundTripMs: read.orNull(read.number),
+  pads: list(pad, MAX_PADS),
+  links: list(link, MAX_LINKS),
+  software: lenient(software),
+  programError: lenient(programError),
+  frames: someFields<Reported<'frames'>>({ sent: counts, heard: counts, dropped: counts }),
+  health: someFields<Reported<'health'>>({
+    retries: WHOLE,
+    roundTripMs: orNull(NUMBER),
     tokenAgeMs: byPad,
     queueLengths: byPad,
-    unsent: read.count,
+    unsent: WHOLE,
   }),
 });
+
+/** A monitor publishes at most a quarter of this. */
+const MAX_BYTES = 1024 * 1024;
+
+const BRIDGE = fields<BridgeStatus>({ up: FLAG, reason: orNull(LINE) });
+
+/** Undefined if the view is invalid, or has no bridge. */
+export function readBridge(payload: Uint8Array): BridgeStatus | undefined {
+  if (payload.length > MAX_BYTES) return undefined;
+  return BRIDGE.read(valueAt(parseJson(Buffer.from(payload).toString()), ['hub', 'bridge']));
+}

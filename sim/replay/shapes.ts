@@ -1,6 +1,7 @@
 /** Schemas for the inputs in a trace, so that malformed data never reaches the replayed code. */
 
 import * as z from 'zod';
+import { Mismatch } from '../../src/common/shape.ts';
 import {
   type AlarmCode,
   type Durable,
@@ -28,8 +29,9 @@ const percent = z.number().min(0).max(100);
 const alarmCode = z.custom<AlarmCode>((value) => typeof value === 'string', 'expected string');
 
 const durable = z.custom<Durable>().superRefine((value, context) => {
-  const problem = DURABLE(value);
-  if (problem) context.addIssue({ code: 'custom', path: [...problem.path], message: problem.what });
+  const problem = DURABLE.check(value);
+  if (problem instanceof Mismatch)
+    context.addIssue({ code: 'custom', path: [...problem.path], message: problem.what });
 });
 
 const robot = z.object({
@@ -150,7 +152,7 @@ const incarnation = z
       charging,
       report: bodyReport,
       learned: z
-        .custom<Learned>((value) => LEARNED(value) === null, 'not a valid battery record')
+        .custom<Learned>((value) => LEARNED.fits(value), 'not a valid battery record')
         .optional(),
     }),
     z.object({

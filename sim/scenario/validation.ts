@@ -3,23 +3,15 @@
  * are out of order or impossible at their time.
  */
 
+import type { Issue, Path } from '../../src/common/json.ts';
 import { formatExactDuration } from '../faults/duration.ts';
 import { isFrameFault, kindOf, membersNamedIn, type ScenarioEvent } from '../faults/faults.ts';
 import { ScriptState } from '../faults/script-state.ts';
 import { type Gain, LIMITS, type MemberCounts, memberIds, type Scenario } from './scenario.ts';
 
-export interface ValidationIssue {
-  /** Key and position in the scenario file: `script`, 3, `to`. */
-  readonly path: readonly (string | number)[];
-  /** Other keys of the file that contribute to the issue. */
-  readonly also: readonly string[];
-  readonly what: string;
-  readonly fix: string;
-}
-
 /** A member id and its path in the file. */
 interface Mention {
-  readonly path: ValidationIssue['path'];
+  readonly path: Path;
   readonly id: string;
   /** The id may also name a passive pad. */
   readonly anyPad?: boolean;
@@ -29,7 +21,7 @@ interface Mention {
 export function validateScriptMembers(
   script: readonly (ScenarioEvent | null)[],
   members: MemberCounts,
-): ValidationIssue[] {
+): Issue[] {
   const mentions = script.flatMap((event, index) =>
     event === null
       ? []
@@ -44,7 +36,7 @@ export function validateScriptMembers(
 export function validateLinks(
   { gains, hidden }: Pick<Scenario, 'gains' | 'hidden'>,
   members: MemberCounts,
-): ValidationIssue[] {
+): Issue[] {
   const found = gains.flatMap((gain, index) => validateGain(gain, index, gains, hidden));
   const mentions: Mention[] = gains.flatMap(({ from, to }, index) => [
     { path: ['gains', index, 'from'], id: from },
@@ -63,9 +55,9 @@ function validateGain(
   index: number,
   gains: readonly Gain[],
   hidden: Scenario['hidden'],
-): ValidationIssue[] {
+): Issue[] {
   const path = ['gains', index];
-  const refuse = (what: string, fix: string): ValidationIssue[] => [{ path, also: [], what, fix }];
+  const refuse = (what: string, fix: string): Issue[] => [{ path, what, fix }];
   if (from === to) {
     return refuse(`from and to are both ${from}`, 'use two different members');
   }
@@ -86,20 +78,17 @@ function validateGain(
 }
 
 /** Reports ids that appear twice in one list. */
-function validateUnique(ids: readonly string[], path: ValidationIssue['path']): ValidationIssue[] {
-  return ids.flatMap((id, index): ValidationIssue[] => {
+function validateUnique(ids: readonly string[], path: Path): Issue[] {
+  return ids.flatMap((id, index): Issue[] => {
     if (ids.indexOf(id) === index) return [];
     const what = `${id} is listed twice`;
-    return [{ path: [...path, index], also: [], what, fix: 'list each member only once' }];
+    return [{ path: [...path, index], what, fix: 'list each member only once' }];
   });
 }
 
 const KINDS = { r: 'robot', p: 'pad', w: 'corridor' } as const;
 
-export function validateMention(
-  { path, id, anyPad }: Mention,
-  members: MemberCounts,
-): ValidationIssue[] {
+export function validateMention({ path, id, anyPad }: Mention, members: MemberCounts): Issue[] {
   const known = memberIds(anyPad ? { ...members, guard: 'controller' } : members);
   if (known.includes(id)) return [];
   const kind = KINDS[id.slice(0, 1) as keyof typeof KINDS];
@@ -108,14 +97,14 @@ export function validateMention(
   if (kind !== 'robot' && number <= count) {
     const what = `${path.join('.')} refers to ${id}, which is guarded by the robots and has no controller`;
     const fix = 'use a robot ID, or set guard: controller';
-    return [{ path, also: ['guard'], what, fix }];
+    return [{ path, also: [['guard']], what, fix }];
   }
   const letter = id.slice(0, 1);
   const all =
     count <= 1 ? `${count === 0 ? 'r' : letter}1` : `one of ${letter}1 to ${letter}${count}`;
   const what = `${path.join('.')} refers to ${kind} ${id}, which does not exist`;
   const raise = number <= LIMITS[`${kind}s`] ? `, or set ${kind}s: ${number}` : '';
-  return [{ path, also: [`${kind}s`], what, fix: `use ${all}${raise}` }];
+  return [{ path, also: [[`${kind}s`]], what, fix: `use ${all}${raise}` }];
 }
 
 /** Null stands for an unreadable event, or for unknown members or an unknown run length. */
@@ -123,8 +112,8 @@ export function validateScriptOrder(
   script: readonly (ScenarioEvent | null)[],
   members: MemberCounts | null,
   forMs: number | null,
-): ValidationIssue[] {
-  const found: ValidationIssue[] = [];
+): Issue[] {
+  const found: Issue[] = [];
   const scriptState = new ScriptState(members && memberIds(members));
   let latestMs = 0;
   for (const [index, event] of script.entries()) {
@@ -134,12 +123,12 @@ export function validateScriptOrder(
     if (forMs !== null && atMs >= forMs) {
       const what = `${path.join('.')} would never happen, because the run ends at ${formatExactDuration(forMs)}`;
       const fix = 'use an earlier time, or make the run longer with the for setting';
-      found.push({ path: [...path, 'at'], also: ['for'], what, fix });
+      found.push({ path: [...path, 'at'], also: [['for']], what, fix });
     }
     if (atMs < latestMs) {
       const what = `this event is earlier than the previous one, at ${formatExactDuration(latestMs)}`;
       const fix = 'list the events in chronological order';
-      found.push({ path: [...path, 'at'], also: [], what, fix });
+      found.push({ path: [...path, 'at'], what, fix });
       continue;
     }
     latestMs = atMs;
@@ -154,7 +143,7 @@ export function validateScriptOrder(
     const what = kind.validate?.(event, scriptState) ?? null;
     if (what !== null) {
       const fix = kind.fix?.(event) ?? 'end the earlier event sooner, or remove one of the two';
-      found.push({ path: [...path, verb], also: [], what, fix });
+      found.push({ path: [...path, verb], what, fix });
     }
   }
   return found;

@@ -7,7 +7,7 @@
  * next release writes the new version (docs/inside/code.md).
  */
 
-import { formatIssue, type Shape } from '../common/shape.ts';
+import { Mismatch, type Shape } from '../common/shape.ts';
 import { characters, hex, utf8 } from '../wire/bytes.ts';
 import type { Crypto } from '../wire/crypto.ts';
 
@@ -77,8 +77,9 @@ export function decodeChecked(crypto: Crypto, format: Format, bytes: Uint8Array)
     const value = steps
       .slice(version - 1)
       .reduce((older, step) => step.up(older as never), JSON.parse(json));
-    const issue = shape(value);
-    return issue ? invalidContent(formatIssue(issue)) : { state: 'intact', value };
+    const checked = shape.check(value);
+    // The value is kept whole, so that a rollback does not lose the fields of a later release.
+    return checked instanceof Mismatch ? invalidContent(checked.text) : { state: 'intact', value };
   } catch {
     return invalidContent('the content cannot be parsed');
   }

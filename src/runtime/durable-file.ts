@@ -9,7 +9,7 @@ import {
   maybe,
   oneOf,
   orNull,
-  type Shape,
+  Shape,
   TEXT,
   WHOLE,
 } from '../common/shape.ts';
@@ -45,7 +45,9 @@ const CHANGES: Readonly<Record<string, Shape>> = {
 const KIND_OF_CHANGE = fields({ do: oneOf(...Object.keys(CHANGES)) });
 const MADE_CHANGE = fields({
   epoch: WHOLE,
-  change: (value) => KIND_OF_CHANGE(value) ?? CHANGES[(value as { do: string }).do]!(value),
+  change: new Shape((value) =>
+    KIND_OF_CHANGE.map((kind) => CHANGES[kind.do]!.check(value)).check(value),
+  ),
 });
 
 export const DURABLE: Shape = fields({

@@ -41,7 +41,7 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
   'src/wire': { ...pure, imports: ['src/protocol'], packages: ['cbor-x'] },
   'src/runtime': { ...pure, imports: SRC },
   // Board descriptions, shared by the drivers and the emulator.
-  'hardware/board': { ...pure, packages: ['zod'], imports: [] },
+  'hardware/board': { ...pure, packages: ['zod'], imports: ['src/common'] },
   hardware: { ...part, imports: [...SRC, 'hardware/board'] },
   firmware: { ...part, imports: [...SRC, 'hardware'] },
   // Simulated programs run behind the firmware's real adapter, and report through its gateway.

@@ -79,7 +79,7 @@ export function openZoneConnection(
       if (topic.endsWith('/reply')) waiting.get(String(said.transaction))?.(receivedReply(said));
       else if (topic.endsWith('/availability'))
         offline[new TextDecoder().decode(payload) === 'offline' ? 'add' : 'delete'](member);
-      else if (said.zone === config.zone && STATE(said) === null)
+      else if (said.zone === config.zone && STATE.fits(said))
         latest.set(member, shownStateOf(said));
       else latest.delete(member);
       const running = kind === 'pads' ? witnesses.controllers : states;

@@ -75,7 +75,7 @@ export function parseMessage<T>(payload: Uint8Array, shape: Shape): T | null {
 function parsed<T>(json: Uint8Array, shape: Shape): T | null {
   try {
     const value = JSON.parse(Buffer.from(json).toString());
-    return shape(value) === null ? value : null;
+    return shape.fits(value) ? value : null;
   } catch {
     return null;
   }

@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { readDeployment } from '../../../firmware/member/deployment.ts';
 import type { BoardConfig } from '../../../firmware/settings/swarm-config.ts';
-import { readState } from '../../../monitor/ingest/state.ts';
+import { MEMBER_STATE } from '../../../monitor/ingest/state.ts';
 import { programList, programVersion } from '../../../tools/flash/program/program-files.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { Operator, topicOf } from '../member/operator.ts';
@@ -63,7 +63,7 @@ test("the state keeps a program's error after the program has restarted", async 
   const options = { batteries: [50], bodies: { r1: program.makeBody }, set, telemetry: true };
   await withSwarm({ ...options, expectedAlarms: ['program-unavailable'] }, async (swarm) => {
     const operator = new Operator(swarm);
-    const state = () => readState(operator.json(topicOf('r1', 'state')).at(-1));
+    const state = () => MEMBER_STATE.read(operator.json(topicOf('r1', 'state')).at(-1));
     await swarm.startAll();
     await swarm.run(2000);
     expect(state()).toHaveProperty('software');

@@ -12,6 +12,7 @@ import {
   seal,
   unseal,
 } from '../../../firmware/telemetry/output/messages.ts';
+import { ANY } from '../../../src/common/shape.ts';
 import { ringOfOne } from '../../../src/wire/keyring.ts';
 
 const ringOf = (byte: number) => ringOfOne(new Uint8Array(2), new Uint8Array(32).fill(byte));
@@ -64,12 +65,7 @@ test('a reply has small parts, which decrypt only with the key and the request',
   expect(Math.max(...replies.map((one) => JSON.stringify(one).length))).toBeLessThan(900);
   const sealed = replies.map(({ data }) => data.sealed).join('');
   const open = (key: number, transaction: string) =>
-    unseal<OutputPage>(
-      ringOf(key),
-      { topic: `${CONTEXT.topic}/reply`, transaction },
-      sealed,
-      () => null,
-    );
+    unseal<OutputPage>(ringOf(key), { topic: `${CONTEXT.topic}/reply`, transaction }, sealed, ANY);
   expect(atob(sealed)).not.toContain('secret');
   expect(open(1, 't')!.lines[0]!.text).toBe('secret'.repeat(500));
   expect([open(2, 't'), open(1, 'u')]).toEqual([null, null]);

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { readPadLine, readRobotLine } from '../../../hardware/program/read-report.ts';
 import { joinProblems } from '../../../hardware/program/reported.ts';
 import { StderrLog } from '../../../hardware/program/stderr-log.ts';
-import * as read from '../../../monitor/ingest/fields.ts';
+import { LINE } from '../../../monitor/ingest/fields.ts';
 import { hideCredentials } from '../../../src/runtime/credentials.ts';
 
 /** What the member makes of a body's report. */
@@ -29,7 +29,7 @@ test.each<[string, (text: string) => unknown]>([
   ['an invalid field', (battery) => readRobotLine(JSON.stringify({ battery }))],
   ["the library's errors", (text) => published(joinProblems([text]))],
   ['the exception of a crash', lastException],
-  ["an older member's text in the monitor", read.text],
+  ["an older member's text in the monitor", (text: string) => LINE.read(text)],
 ])('no part of a password remains in %s, wherever the text is truncated', (_, show) => {
   const shown = (padding: number): string =>
     JSON.stringify(show(`${'x'.repeat(padding)} rtsp://me:7777@cam --password 7777`));

@@ -1,7 +1,7 @@
 /** What of a broker's messages reaches the view, and what becomes of the rest. */
 import { expect, test } from 'vitest';
 import { Ingest } from '../../../monitor/ingest/ingest.ts';
-import { DROP_REASONS } from '../../../monitor/view/drops.ts';
+import { DROP_REASONS } from '../../../monitor/view/telemetry.ts';
 
 const STATE = 'roost/orchard/robots/r1/state';
 const EVENT = 'roost/orchard/robots/r1/event';

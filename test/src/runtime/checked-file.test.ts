@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
-import { fields, WHOLE } from '../../../src/common/shape.ts';
+import { ANY, fields, WHOLE } from '../../../src/common/shape.ts';
 import { freshDurable } from '../../../src/protocol/index.ts';
 import {
   decodeChecked,
@@ -76,7 +76,7 @@ describe('a state whose checksum fits', () => {
     closures: { at: { epoch: 1, counter: 1 }, guests: { 1: 'who-waits', 0: [2] } },
   };
   const look = (value: object) => {
-    const known: Format = { name: 'roost-state', writes: 1, steps: [], shape: () => null };
+    const known: Format = { name: 'roost-state', writes: 1, steps: [], shape: ANY };
     const loaded = decodeDurable(nodeCrypto, write(known, value));
     return loaded.state === 'intact' ? 'intact' : `${loaded.state}: ${loaded.reason}`;
   };
