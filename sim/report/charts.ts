@@ -1,17 +1,22 @@
-/**
- * The SVG charts of a zone's history and of a battery log. Shapes stretch to the width of the page,
- * and text is placed by percentages so that it keeps its size on a phone.
- */
+/** The charts of a zone's history and of a battery log. */
 
 import { MINUTES_PER_DAY, WEEKDAYS } from '../../src/roles/charging/index.ts';
 import type { BatteryLog } from '../battery-log/log.ts';
 import { highest, lowest } from '../battery-log/series.ts';
 import { formatExactDuration } from '../faults/duration.ts';
 import type { PadHistory, Point, RobotHistory, Spans, ZoneHistory } from '../history/history.ts';
-import { escapeHtml } from './html.ts';
+import {
+  axisSvg,
+  chartSvg,
+  curve,
+  dot,
+  levelLine,
+  scaleLabel,
+  type Tick,
+  WIDTH,
+  xOf,
+} from './plot.ts';
 
-/** The width of the coordinate system. Its height is 100. */
-const WIDTH = 2000;
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
 const DAY_MS = 24 * HOUR_MS;
@@ -27,41 +32,30 @@ const TICK_STEPS_MS = [
 class TimeChart {
   private readonly endMs: number;
   private readonly startMinute: number | null;
-  private readonly ticksMs: readonly number[];
+  private readonly ticks: readonly Tick[];
 
   /** With `startMinute`, the minute of the week at the start, the axis shows the time of day. */
   constructor(endMs: number, startMinute: number | null) {
     this.endMs = endMs;
     this.startMinute = startMinute;
     const stepMs = TICK_STEPS_MS.find((ms) => endMs / ms <= MAX_TICKS) ?? endMs;
-    this.ticksMs = Array.from({ length: Math.floor(endMs / stepMs) + 1 }, (_, i) => i * stepMs);
+    const ticksMs = Array.from({ length: Math.floor(endMs / stepMs) + 1 }, (_, i) => i * stepMs);
+    this.ticks = ticksMs.map((atMs) => [atMs / endMs, this.timeText(atMs)]);
   }
 
   /** A time axis. A `brief` one fits a small chart. */
   axis(brief = false): string {
-    const { ticksMs } = this;
-    const every = brief ? Math.ceil(ticksMs.length / 3) : 1;
-    const labels = ticksMs.flatMap((atMs, index) => {
-      if (index % every !== 0) return [];
-      const share = atMs / this.endMs;
-      const anchor = index === 0 ? 'start' : share > 0.95 ? 'end' : 'middle';
-      return `<text x="${percent(share)}" y="13" text-anchor="${anchor}">${this.timeText(atMs)}</text>`;
-    });
-    return `<svg class="axis" aria-hidden="true">${labels.join('')}</svg>`;
+    const every = brief ? Math.ceil(this.ticks.length / 3) : 1;
+    return axisSvg(this.ticks.filter((_, index) => index % every === 0));
   }
 
   chart(name: string, label: string, shapes: readonly string[], overlay: string): string {
-    const grid = this.ticksMs.map((atMs) => `M${this.x(atMs)} 0v100`).join('');
-    return (
-      `<svg class="chart ${name}" role="img" aria-label="${escapeHtml(label)}">` +
-      `<svg viewBox="0 0 ${WIDTH} 100" preserveAspectRatio="none">` +
-      `<path class="grid" d="${grid}"/>${shapes.join('')}</svg>${overlay}</svg>`
-    );
+    return chartSvg(name, label, this.ticks, shapes, overlay);
   }
 
   curve(points: readonly Point[]): string {
-    const path = points.map(([atMs, level]) => `${this.x(atMs)} ${100 - level}`).join(' ');
-    return path === '' ? '' : `<path class="curve" d="M${path}"/>`;
+    const spots = points.map(([atMs, level]) => [atMs / this.endMs, level] as const);
+    return curve('curve', spots);
   }
 
   bands(name: string, spans: Spans): string {
@@ -73,7 +67,7 @@ class TimeChart {
   }
 
   x(atMs: number): number {
-    return Math.round(WIDTH * Math.min(1, atMs / this.endMs));
+    return xOf(atMs / this.endMs);
   }
 
   private timeText(atMs: number): string {
@@ -150,7 +144,7 @@ export class Charts extends TimeChart {
 
   private marks({ interruptions, emptyAtMs }: RobotHistory): string {
     const mark = (name: string, [atMs, level]: Point): string =>
-      `<circle class="${name}" cx="${percent(atMs / this.history.endMs)}" cy="${100 - level}%" r="4"/>`;
+      dot(name, [atMs / this.history.endMs, level]);
     return [
       ...interruptions.map((point) => mark('interrupted', point)),
       ...emptyAtMs.map((atMs) => mark('empty', [atMs, 0])),
@@ -199,7 +193,7 @@ function levelsOf(levels: RobotHistory['levels']): [name: string, level: number]
 
 function levelLines(levels: RobotHistory['levels']): string {
   return levelsOf(levels)
-    .map(([name, level]) => `<path class="level ${name}" d="M0 ${100 - level}H${WIDTH}"/>`)
+    .map(([name, level]) => levelLine(`level ${name}`, level))
     .join('');
 }
 
@@ -215,12 +209,4 @@ function levelLabels(levels: RobotHistory['levels']): string {
     return scaleLabel(level, String(level));
   });
   return labels.join('');
-}
-
-function scaleLabel(level: number, text: string): string {
-  return `<text x="-5" y="${100 - level}%" dy="4" text-anchor="end">${text}</text>`;
-}
-
-function percent(share: number): string {
-  return `${Number((100 * share).toFixed(2))}%`;
 }

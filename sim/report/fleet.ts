@@ -4,8 +4,9 @@ import { formatCount, formatDuration, formatPercent, plural } from '../../src/co
 import type { BatteryLog } from '../battery-log/log.ts';
 import type { RobotHistory, ZoneHistory } from '../history/history.ts';
 import { Charts, logChart } from './charts.ts';
-import { escapeHtml, sentence } from './html.ts';
+import { escapeHtml, sentence } from './document.ts';
 import type { FleetInput } from './input.ts';
+import { key, legend } from './plot.ts';
 
 /** Up to this many robots get a full-width chart each. */
 const MAX_ROWS = 6;
@@ -195,12 +196,4 @@ function batteryLegend({ robots, windows }: ZoneHistory, hasBands: boolean): str
     ...some((robot) => robot.chargesInterrupted > 0, key('interrupted', 'charge interrupted')),
     ...some((robot) => robot.emptyAtMs.length > 0, key('empty', 'battery empty')),
   ]);
-}
-
-function legend(keys: readonly string[]): string {
-  return `<ul class="legend">${keys.join('')}</ul>`;
-}
-
-function key(name: string, text: string): string {
-  return `<li><i class="${name}"></i>${text}</li>`;
 }

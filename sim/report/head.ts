@@ -10,8 +10,8 @@ import {
   outcomeWarning,
 } from '../campaign/outcomes.ts';
 import type { BuiltReport } from './build-model.ts';
+import { escapeHtml, sentence } from './document.ts';
 import { explainGuarantee } from './guarantees.ts';
-import { escapeHtml, sentence } from './html.ts';
 import type { DiagramInput, ReportInput } from './input.ts';
 import { lastBefore, type StoryLine } from './story.ts';
 

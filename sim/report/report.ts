@@ -1,6 +1,13 @@
 /** Renders the HTML report of a simulated run: the outcome for the fleet, then the protocol. */
 import { type BuiltReport, buildModel } from './build-model.ts';
-import { documentOf, pageFile, viewerFile } from './document.ts';
+import {
+  documentOf,
+  embeddedJson,
+  escapeHtml,
+  pageFile,
+  sentence,
+  viewerFile,
+} from './document.ts';
 import { adviceHtml, assumptionsHtml, capacityHtml, logsHtml, zonesHtml } from './fleet.ts';
 import {
   failureHtml,
@@ -11,7 +18,6 @@ import {
   timeButton,
   verdictOf,
 } from './head.ts';
-import { embeddedJson, escapeHtml, sentence } from './html.ts';
 import type { DiagramInput, ReportInput } from './input.ts';
 import { pageScript } from './script.ts';
 import { mainEvents } from './story.ts';

@@ -51,8 +51,3 @@ export function axisOf(scale: Scale, values: readonly number[], range: Range): A
     ticks: ticks.find(({ length }) => length >= FEWEST_TICKS) ?? ticks.at(-1)!,
   };
 }
-
-/** The logarithmic x axis of group sizes. A single size is centred. */
-export function robotsAxis(robots: readonly number[], range: Range): Axis['position'] {
-  return scaleLog([Math.min(...robots), Math.max(...robots)], range);
-}

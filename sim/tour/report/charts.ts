@@ -1,97 +1,85 @@
 /** Renders one metric of a comparison: as panels over the group size, as bars, or as a table. */
-import { escapeHtml } from '../../report/html.ts';
-import { axisOf, robotsAxis } from './axis.ts';
-import type { Compared, Metric } from './metrics.ts';
 
-const HEIGHT = 150;
-const TOP = 24;
-const BOTTOM = 122;
-const LEFT = 22;
-const RIGHT = 92;
-/** The width of an axis label, in percent. */
-const LABEL_ROOM = 8;
+import { scaleLog } from 'd3-scale';
+import { escapeHtml } from '../../report/document.ts';
+import {
+  axisSvg,
+  chartSvg,
+  curve,
+  dot,
+  levelLine,
+  type Spot,
+  scaleLabel,
+  type Tick,
+} from '../../report/plot.ts';
+import { type ComparedRow } from '../rows.ts';
+import { axisOf } from './axis.ts';
+import type { Metric } from './metrics.ts';
 
-/** In percent of the width, and in pixels from the top. */
-type Point = readonly [x: number, y: number];
+/** The room that an axis label needs, as a share of the width. */
+const LABEL_ROOM = 0.1;
+/** Leaves room for the last value above its dot. */
+const TOP_LEVEL = 84;
 
 /**
  * Small multiples: one chart per algorithm over the group size, with the other algorithms as faint
  * lines behind it. This avoids eight colours and a legend for them.
  *
- * X coordinates are percentages, so that a panel can stretch while its text keeps its size.
- *
  * @param rows Of one profile, with several group sizes in ascending order.
  */
-export function panelsHtml<Row extends Compared>(
-  { series, scale, text, formula }: Metric<Row>,
+export function panelsHtml<Row extends ComparedRow>(
+  { title, series, scale, text, formula }: Metric<Row>,
   rows: readonly Row[],
 ): string {
   const values = rows.flatMap((row) => series.flatMap(({ of }) => of(row) ?? []));
-  const y = axisOf(scale, values, [BOTTOM, TOP]);
+  const y = axisOf(scale, values, [0, TOP_LEVEL]);
+  const levelOf = (value: number): number => Math.round(y.position(value));
   const robots = [...new Set(rows.map((row) => row.robots))];
-  const x = robotsAxis(robots, [LEFT, RIGHT]);
+  const x = scaleLog([robots[0]!, robots.at(-1)!], [0.04, 0.94]);
+  const ticks: Tick[] = [];
+  for (const count of robots)
+    if (x(count) - (ticks.at(-1)?.[0] ?? -1) >= LABEL_ROOM) ticks.push([x(count), `${count}`]);
+  const grid = y.ticks.map((tick) => levelLine('grid', levelOf(tick)));
+  const labels = y.ticks.map((tick) => scaleLabel(levelOf(tick), text(tick)));
 
-  const frame = [
-    ...y.ticks.map((tick) => {
-      const at = tidy(y.position(tick));
-      return `<line x1="${LEFT - 2}%" x2="100%" y1="${at}" y2="${at}"/><text x="${LEFT - 4}%" y="${at + 4}" class="end">${text(tick)}</text>`;
-    }),
-    ...withRoom(robots, x).map(
-      (count) => `<text x="${tidy(x(count))}%" y="${HEIGHT - 8}">${count}</text>`,
-    ),
-  ].join('');
-
-  const pointsOf = (own: readonly Row[], of: (row: Row) => number | null): (Point | null)[] =>
-    own.map((row) => {
-      const value = of(row);
-      return value === null ? null : [tidy(x(row.robots)), tidy(y.position(value))];
-    });
-  const byAlgorithm = [...Map.groupBy(rows, ({ algorithm }) => algorithm)];
-  const measured = byAlgorithm.map(([, own]) => pointsOf(own, series[0].of));
-
-  const panels = byAlgorithm.map(([algorithm, own], index) => {
-    const last = own.at(-1)!;
-    const value = series[0].of(last);
-    const end = measured[index]!.at(-1);
+  const spotsOf = (own: readonly Row[], { of } = series[0]): (Spot | null)[] =>
+    own.map((row) => (of(row) === null ? null : [x(row.robots), levelOf(of(row)!)]));
+  const byAlgorithm = Map.groupBy(rows, ({ algorithm }) => algorithm);
+  const panels = [...byAlgorithm].map(([algorithm, own]) => {
+    const [last, end] = [own.at(-1)!, spotsOf(own).at(-1)];
+    const others = [...byAlgorithm.values()].filter((some) => some !== own);
+    const shapes = [
+      ...grid,
+      ...others.map((some) => curve('others', spotsOf(some))),
+      ...series.map((one) => curve(one.look, spotsOf(own, one))),
+    ];
+    const overlay = [
+      ...labels,
+      ...spotsOf(own).map((spot) => (spot ? dot('own', spot) : '')),
+      end
+        ? `<text class="value" x="99%" y="${100 - end[1]}%" dy="-8">${text(series[0].of(last)!)}</text>`
+        : '<text x="50%" y="50%" text-anchor="middle">No result</text>',
+    ];
     return `<div class="panel"><h4>${escapeHtml(algorithm)}</h4>${formula ? `<p>${escapeHtml(formula(last))}</p>` : ''}
-<svg height="${HEIGHT}"><g class="frame">${frame}</g>
-<g class="others">${measured
-      .filter((_, other) => other !== index)
-      .map(lineOf)
-      .join('')}</g>
-${series.map(({ look, of }) => `<g class="${look}">${lineOf(pointsOf(own, of))}</g>`).join('')}
-<g class="own">${measured[index]!.map(dotOf).join('')}</g>
-${end && value !== null ? `<text class="value end" x="${end[0] + 4}%" y="${end[1] - 8}">${text(value)}</text>` : '<text x="57%" y="70">No result</text>'}</svg></div>`;
+<div>${chartSvg('', `${title}: ${algorithm}`, ticks, shapes, overlay.join(''))}${axisSvg(ticks)}</div></div>`;
   });
   return `<div class="panels">${panels.join('\n')}</div>`;
 }
 
-const tidy = (value: number): number => Math.round(value * 10) / 10;
-
-/** The group sizes that can be labelled on the axis without overlap. */
-function withRoom(robots: readonly number[], x: (robots: number) => number): number[] {
-  const shown: number[] = [];
-  for (const count of robots) {
-    const last = shown.at(-1);
-    if (last === undefined || x(count) - x(last) >= LABEL_ROOM) shown.push(count);
-  }
-  return shown;
-}
-
-/** Line segments between consecutive points, with a gap at each missing value. */
-function lineOf(points: readonly (Point | null)[]): string {
-  return points
-    .slice(1)
-    .map((to, index) => {
-      const from = points[index];
-      if (!from || !to) return '';
-      return `<line x1="${from[0]}%" y1="${from[1]}" x2="${to[0]}%" y2="${to[1]}"/>`;
-    })
-    .join('');
-}
-
-function dotOf(point: Point | null): string {
-  return point ? `<circle cx="${point[0]}%" cy="${point[1]}" r="3.2"/>` : '';
+/** A table that scrolls on a phone. Each row is its heading as text, and its cells as HTML. */
+export function tableHtml(
+  name: string,
+  label: string,
+  heads: readonly string[],
+  rows: readonly (readonly [string, string])[],
+): string {
+  const columns = heads.map((head) => `<th scope="col">${escapeHtml(head)}</th>`);
+  const lines = rows.map(
+    ([head, cells]) => `<tr><th scope="row">${escapeHtml(head)}</th>${cells}</tr>`,
+  );
+  return `<div class="scroll" tabindex="0" role="group" aria-label="${escapeHtml(label)}"><table class="${name}">
+<thead><tr>${columns.join('')}</tr></thead>
+<tbody>${lines.join('\n')}</tbody></table></div>`;
 }
 
 /**
@@ -99,7 +87,7 @@ function dotOf(point: Point | null): string {
  *
  * @param rows One for each algorithm.
  */
-export function barsHtml<Row extends Compared>(
+export function barsHtml<Row extends ComparedRow>(
   { title, series, text }: Metric<Row>,
   rows: readonly Row[],
 ): string {
@@ -110,14 +98,12 @@ export function barsHtml<Row extends Compared>(
   const body = rows.map((row) => {
     const value = own.of(row);
     const percent = value === null || max === 0 ? 0 : Math.round((1000 * value) / max) / 10;
-    return `<tr><th scope="row">${escapeHtml(row.algorithm)}</th>
-<td class="number">${formatValue(value)}</td>
-<td class="bar"><svg height="12" aria-hidden="true"><rect width="${percent}%" height="12" rx="2"/></svg></td>${others.map(({ of }) => `<td class="number">${formatValue(of(row))}</td>`).join('')}</tr>`;
+    const bar = `<svg height="12" aria-hidden="true"><rect width="${percent}%" height="12" rx="2"/></svg>`;
+    const more = others.map(({ of }) => `<td class="number">${formatValue(of(row))}</td>`);
+    const cell = `<td><div class="bar"><span>${formatValue(value)}</span>${bar}</div></td>`;
+    return [row.algorithm, cell + more.join('')] as const;
   });
-  const heads = others.map(({ label }) => `<th scope="col">${escapeHtml(label)}</th>`);
-  return `<div class="scroll" tabindex="0" role="group" aria-label="${escapeHtml(title)}"><table class="bars">
-<thead><tr><th scope="col">Algorithm</th><th scope="col" colspan="2">${escapeHtml(own.label)}</th>${heads.join('')}</tr></thead>
-<tbody>${body.join('\n')}</tbody></table></div>`;
+  return tableHtml('bars', title, ['Algorithm', ...series.map(({ label }) => label)], body);
 }
 
 /**
@@ -125,7 +111,7 @@ export function barsHtml<Row extends Compared>(
  *
  * @param rows Of one profile, by ascending group size.
  */
-export function dataTableHtml<Row extends Compared>(
+export function dataTableHtml<Row extends ComparedRow>(
   { title, series, text }: Metric<Row>,
   rows: readonly Row[],
 ): string {
@@ -137,12 +123,10 @@ export function dataTableHtml<Row extends Compared>(
         const value = row ? of(row) : null;
         return `<td>${value === null ? '–' : escapeHtml(text(value))}</td>`;
       });
-      return `<tr><th scope="row">${escapeHtml(algorithm)}</th><td>${escapeHtml(label)}</td>${cells.join('')}</tr>`;
+      return [algorithm, `<td>${escapeHtml(label)}</td>${cells.join('')}`] as const;
     }),
   );
-  const heads = robots.map((count) => `<th scope="col">${count} robots</th>`);
-  return `<details class="table"><summary>${escapeHtml(title)} as a table</summary>
-<div class="scroll" tabindex="0" role="group" aria-label="${escapeHtml(title)} as a table"><table>
-<thead><tr><th scope="col">Algorithm</th><th scope="col">Series</th>${heads.join('')}</tr></thead>
-<tbody>${lines.join('\n')}</tbody></table></div></details>`;
+  const heads = ['Algorithm', 'Series', ...robots.map((count) => `${count} robots`)];
+  const label = `${title} as a table`;
+  return `<details class="table"><summary>${escapeHtml(label)}</summary>${tableHtml('', label, heads, lines)}</details>`;
 }

@@ -4,11 +4,11 @@
  */
 import { readFileSync } from 'node:fs';
 import { threeDigits } from '../../report/columns.ts';
-import { documentOf } from '../../report/document.ts';
-import { escapeHtml } from '../../report/html.ts';
-import type { Medium } from '../baselines/medium.ts';
+import { documentOf, escapeHtml } from '../../report/document.ts';
+import { key, legend } from '../../report/plot.ts';
 import {
   type Churn,
+  type ComparedRow,
   ELECTION_FAULTS,
   type ElectionRow,
   type ExclusionRow,
@@ -16,8 +16,8 @@ import {
   type Verdict,
 } from '../rows.ts';
 import { timeText } from '../tables.ts';
-import { barsHtml, dataTableHtml, panelsHtml } from './charts.ts';
-import { type Compared, ELECTION_METRICS, EXCLUSION_METRICS, type Metric } from './metrics.ts';
+import { barsHtml, dataTableHtml, panelsHtml, tableHtml } from './charts.ts';
+import { ELECTION_METRICS, EXCLUSION_METRICS, type Metric } from './metrics.ts';
 
 export interface ComparisonInput {
   readonly title: string;
@@ -29,11 +29,6 @@ export interface ComparisonInput {
   readonly text: string;
   readonly exclusion: readonly ExclusionRow[];
   readonly elections: readonly ElectionRow[];
-}
-
-interface ProfileRow extends FaultRow {
-  readonly profile: string;
-  readonly medium: Medium;
 }
 
 /** A section of the report: mutual exclusion or elections. */
@@ -92,7 +87,7 @@ ${subjectHtml(ELECTIONS, elections)}
   return documentOf({ title, style, script: null, body });
 }
 
-function subjectHtml<Row extends ProfileRow>(subject: Subject<Row>, rows: readonly Row[]): string {
+function subjectHtml<Row extends FaultRow>(subject: Subject<Row>, rows: readonly Row[]): string {
   const byProfile = Map.groupBy(rows, ({ profile, medium }) => `${profile}: ${MEDIA[medium]}`);
   return [...byProfile]
     .map(([heading, own]) => {
@@ -106,31 +101,28 @@ ${faults && `<section class="card"><h3>Fault tolerance</h3>\n${faults}</section>
     .join('\n');
 }
 
-function chartHtml<Row extends Compared>(metric: Metric<Row>, rows: readonly Row[]): string {
+function chartHtml<Row extends ComparedRow>(metric: Metric<Row>, rows: readonly Row[]): string {
   const { title, meaning, series } = metric;
   if (!rows.some((row) => series[0].of(row) !== null)) return '';
   const chart = isOverRobots(rows)
     ? `${keyHtml(metric, rows)}\n${panelsHtml(metric, rows)}\n${dataTableHtml(metric, rows)}`
     : barsHtml(metric, rows);
-  return `<section class="card chart"><h3>${escapeHtml(title)}</h3>
+  return `<section class="card metric"><h3>${escapeHtml(title)}</h3>
 <p>${escapeHtml(meaning)}</p>
 ${chart}</section>`;
 }
 
-function isOverRobots(rows: readonly Compared[]): boolean {
+function isOverRobots(rows: readonly ComparedRow[]): boolean {
   return rows.some(({ robots }) => robots !== rows[0]!.robots);
 }
 
-function keyHtml<Row extends Compared>({ series }: Metric<Row>, rows: readonly Row[]): string {
+function keyHtml<Row extends ComparedRow>({ series }: Metric<Row>, rows: readonly Row[]): string {
   const labels = Map.groupBy(series, ({ look }) => look);
-  const key = [...labels].map(([look, all]) => [look, all.map(({ label }) => label).join('; ')]);
-  if (rows.some(({ algorithm }) => algorithm !== rows[0]!.algorithm))
-    key.push(['others', 'Other algorithms']);
-  const signs = key.map(
-    ([look, label]) =>
-      `<li><svg width="24" height="8" aria-hidden="true"><g class="${look}"><line x1="1" x2="23" y1="4" y2="4"/></g></svg>${label}</li>`,
+  const keys = [...labels].map(([look, all]) =>
+    key(`line ${look}`, all.map(({ label }) => label).join('; ')),
   );
-  return `<ul class="key">${signs.join('')}</ul>`;
+  const hasOthers = rows.some(({ algorithm }) => algorithm !== rows[0]!.algorithm);
+  return legend(hasOthers ? [...keys, key('line others', 'Other algorithms')] : keys);
 }
 
 /** The labels and explanations of a fault's possible outcomes. */
@@ -141,10 +133,7 @@ interface OutcomeLabels {
   readonly unsafe: readonly [short: string, explained: string];
 }
 
-interface FaultRow extends Compared {
-  readonly outcomes: readonly (Verdict & { readonly strike: string })[];
-  readonly churn?: Churn | null;
-}
+type FaultRow = ComparedRow & { readonly churn?: Churn | null };
 
 const SIGNS = { fine: '<b>✓</b>', stuck: '<b>‖</b>', unsafe: '<b>✕</b>' } as const;
 
@@ -161,8 +150,8 @@ function faultsTableHtml(
   const tested = rows.filter(({ outcomes }) => outcomes.length > 0);
   if (tested.length === 0) return '';
   const all = [...Map.groupBy(tested, ({ algorithm }) => algorithm)];
-  const lineHtml = (what: string, cell: (own: readonly FaultRow[]) => string): string =>
-    `<tr><th scope="row">${escapeHtml(what)}</th>${all.map(([, own]) => cell(own)).join('')}</tr>`;
+  const lineHtml = (what: string, cell: (own: readonly FaultRow[]) => string) =>
+    [what, all.map(([, own]) => cell(own)).join('')] as const;
   const lines = Object.entries(faults)
     .filter(([fault]) => tested.some((row) => outcomeOf(row, fault)))
     .map(([fault, what]) => lineHtml(what, (own) => cellHtml(worstOf(own, fault), labels)));
@@ -175,9 +164,7 @@ function faultsTableHtml(
 <div><dt class="stuck">${SIGNS.stuck} ${labels.stuck[0]}</dt><dd>${labels.stuck[1]}</dd></div>
 <div><dt class="unsafe">${SIGNS.unsafe} ${labels.unsafe[0]}</dt><dd>${labels.unsafe[1]}</dd></div>
 </dl>
-<div class="scroll" tabindex="0" role="group" aria-label="Fault tolerance"><table class="faults">
-<thead><tr><th scope="col">Fault</th>${all.map(([name]) => `<th scope="col">${escapeHtml(name)}</th>`).join('')}</tr></thead>
-<tbody>${lines.join('\n')}</tbody></table></div>`;
+${tableHtml('faults', 'Fault tolerance', ['Fault', ...all.map(([name]) => name)], lines)}`;
 }
 
 function outcomeOf({ outcomes }: FaultRow, fault: string): Verdict | undefined {

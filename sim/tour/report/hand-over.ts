@@ -7,8 +7,8 @@
 import type { Contender } from '../baselines/exclusion/contenders.ts';
 import { PROFILES } from '../profiles.ts';
 import { frameMsAt, worldOf } from '../world.ts';
-import { recordMessages } from './record.ts';
 import type { Bar, SpaceTime } from './story.ts';
+import { recordMessages } from './story.ts';
 
 const PROFILE = PROFILES.lan[0]!;
 const HOP_MS = frameMsAt(PROFILE);

@@ -4,12 +4,6 @@ import type { ElectionRow, ExclusionRow } from '../rows.ts';
 import { timeText } from '../tables.ts';
 import type { Scale } from './axis.ts';
 
-/** The fields that charts need from any row. */
-export interface Compared {
-  readonly algorithm: string;
-  readonly robots: number;
-}
-
 interface Series<Row> {
   /** The line style: thick, thin, or dashed for the paper's formula. */
   readonly look: 'own' | 'beside' | 'paper';

@@ -3,8 +3,7 @@
  * labelled arrow per message, and bars for the stations' states.
  */
 import { readFileSync } from 'node:fs';
-import { palette } from '../../report/document.ts';
-import { escapeHtml } from '../../report/html.ts';
+import { escapeHtml, palette } from '../../report/document.ts';
 import type { Arrow, Bar, SpaceTime, Tone } from './story.ts';
 
 const WIDTH = 700;

@@ -7,8 +7,8 @@ import { TIMEOUT_BEATS } from '../election/election-run.ts';
 import { LeadershipTracker } from '../election/leadership-tracker.ts';
 import { PROFILES } from '../profiles.ts';
 import { frameMsAt, worldOf } from '../world.ts';
-import { recordMessages } from './record.ts';
 import type { Bar, SpaceTime } from './story.ts';
+import { recordMessages } from './story.ts';
 
 /** This profile's timeouts are short relative to its latency, which keeps the diagram short. */
 const PROFILE = PROFILES.mars[0]!;

@@ -3,8 +3,8 @@ import { createHash } from 'node:crypto';
 import vm from 'node:vm';
 import { describe, expect, test } from 'vitest';
 import { buildModel } from '../../../sim/report/build-model.ts';
+import { escapeHtml } from '../../../sim/report/document.ts';
 import { explainGuarantee } from '../../../sim/report/guarantees.ts';
-import { escapeHtml } from '../../../sim/report/html.ts';
 import { renderReport } from '../../../sim/report/report.ts';
 import { brokenInput, TraceWriter } from './sample.ts';
 

@@ -54,50 +54,37 @@ describe('downtimes', () => {
 
 describe('beliefs', () => {
   const found = (write: (trace: TraceWriter) => void) => beliefsOf(traced(write), END_MS);
-  const describeSpans = (write: (trace: TraceWriter) => void) =>
-    found(write).map(
+  /** r1 enters at 10 ms, with a lease until `until`. */
+  const afterEntry = (until: number, write = (_: TraceWriter): unknown => null) =>
+    found((trace) => {
+      trace.at(10, 'r1', 'enter', { ...fenced(1, 2), until });
+      write(trace);
+    }).map(
       ({ robot, fromMs, toMs, renewals, end }) =>
         `${robot} ${fromMs}..${toMs}, ${renewals} renewed, ${end}`,
     );
 
   test('end at an exit, an expiry or a crash, or else stay open', () => {
-    expect(
-      describeSpans((trace) => {
-        trace.at(10, 'r1', 'enter', { ...fenced(1, 2), until: 100 });
-        trace.at(50, 'r1', 'renew', { ...fenced(1, 2), until: 150 });
-        trace.at(120, 'r1', 'exit', { ...fenced(1, 2), reason: 'done' });
-      }),
-    ).toEqual(['r1 10..120, 1 renewed, exit']);
-    expect(
-      describeSpans((trace) => trace.at(10, 'r1', 'enter', { ...fenced(1, 2), until: 100 })),
-    ).toEqual(['r1 10..100, 0 renewed, lease over']);
-    expect(
-      describeSpans((trace) => {
-        trace.at(10, 'r1', 'enter', { ...fenced(1, 2), until: 100 });
-        trace.world(30, 'down', { member: 'r1' });
-      }),
-    ).toEqual(['r1 10..30, 0 renewed, robot down']);
-    expect(
-      describeSpans((trace) => trace.at(10, 'r1', 'enter', { ...fenced(1, 2), until: 1e9 })),
-    ).toEqual([`r1 10..${END_MS}, 0 renewed, none`]);
+    const left = afterEntry(100, (trace) => {
+      trace.at(50, 'r1', 'renew', { ...fenced(1, 2), until: 150 });
+      trace.at(120, 'r1', 'exit', { ...fenced(1, 2), reason: 'done' });
+    });
+    expect(left).toEqual(['r1 10..120, 1 renewed, exit']);
+    expect(afterEntry(100)).toEqual(['r1 10..100, 0 renewed, lease over']);
+    const crashed = afterEntry(100, (trace) => trace.world(30, 'down', { member: 'r1' }));
+    expect(crashed).toEqual(['r1 10..30, 0 renewed, robot down']);
+    expect(afterEntry(1e9)).toEqual([`r1 10..${END_MS}, 0 renewed, none`]);
   });
 
   test('are not extended by an exit after their expiry', () => {
-    expect(
-      describeSpans((trace) => {
-        trace.at(10, 'r1', 'enter', { ...fenced(1, 2), until: 100 });
-        trace.at(400, 'r1', 'exit', { ...fenced(1, 2), reason: 'lease-over' });
-      }),
-    ).toEqual(['r1 10..100, 0 renewed, lease over']);
+    const exit = { ...fenced(1, 2), reason: 'lease-over' };
+    const late = afterEntry(100, (trace) => trace.at(400, 'r1', 'exit', exit));
+    expect(late).toEqual(['r1 10..100, 0 renewed, lease over']);
   });
 
   test('start again with a renewal after their expiry', () => {
-    expect(
-      describeSpans((trace) => {
-        trace.at(10, 'r1', 'enter', { ...fenced(1, 2), until: 100 });
-        trace.at(200, 'r1', 'renew', { ...fenced(1, 2), until: 300 });
-      }),
-    ).toHaveLength(2);
+    const renewal = { ...fenced(1, 2), until: 300 };
+    expect(afterEntry(100, (trace) => trace.at(200, 'r1', 'renew', renewal))).toHaveLength(2);
   });
 
   test('of two robots on one pad clash where they overlap', () => {

@@ -82,10 +82,10 @@ test('markup in any text is escaped', async () => {
 describe('a chart', () => {
   test('has a panel for each algorithm, with higher points for larger values', async () => {
     const { page } = await show(comparison());
-    const frames = page.locator('.chart').first();
+    const frames = page.locator('.metric').first();
     const heights = await frames
-      .locator('.own circle')
-      .evaluateAll((dots) => dots.map((dot) => Number(dot.getAttribute('cy'))));
+      .locator('circle.own')
+      .evaluateAll((dots) => dots.map((dot) => Number.parseFloat(dot.getAttribute('cy')!)));
     // quick with 3, 5 and 20 robots, and slow with as many.
     const [three, five, twenty, slowThree, , slowTwenty] = heights;
     expect([slowTwenty, slowThree, twenty, five, three]).toEqual(
@@ -99,9 +99,12 @@ describe('a chart', () => {
       exclusionRow({ robots, ...(robots === 5 ? NOTHING : {}) }),
     );
     const { page, problems } = await show(comparison({ exclusion: rows, elections: [] }));
-    const frames = page.locator('.chart').first();
-    expect(await frames.locator('.panel .own circle').count()).toBe(3);
-    expect(await frames.locator('.panel .own line').count()).toBe(1);
+    const frames = page.locator('.metric').first();
+    expect(await frames.locator('.panel circle.own').count()).toBe(3);
+    // A lone point, and one segment.
+    expect(await frames.locator('.panel path.own').getAttribute('d')).toMatch(
+      /^M\d+ \d+M\d+ \d+ \d+ \d+$/,
+    );
     const [, ...cells] = await frames.locator('tbody tr').first().locator('td').allTextContents();
     expect(cells).toEqual(['3', '–', '9', '20']);
     expect(problems).toEqual([]);
@@ -111,7 +114,7 @@ describe('a chart', () => {
     const html = renderComparison(
       comparison({ exclusion: [exclusionRow(NOTHING)], elections: [] }),
     );
-    expect(html).not.toContain('class="chart"');
+    expect(html).not.toContain('class="card metric"');
     expect(html).toContain('class="faults"');
     expect(html).not.toMatch(/NaN|Infinity|undefined|null/);
   });
