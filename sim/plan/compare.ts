@@ -61,12 +61,6 @@ export interface PolicyComparison {
 /** The dispatcher may dock this many times as often as `level` without top-ups. */
 export const DOCKING_BUDGET = 1.7;
 
-/** The gap between these two is the cost of safety. */
-export const DISPATCHERS = [
-  { name: 'ideal dispatcher', variant: {} },
-  { name: 'safe dispatcher', variant: { isSafe: true } },
-] as const;
-
 /** `onProgress` receives the number of finished runs and their total. */
 export function comparePolicies(
   crypto: Crypto,

@@ -1,19 +1,18 @@
 /**
- * Week-long scenarios. The busy week has few pads for many robots, 10 % frame loss, and a daily
- * crash of every member. All guarantees are checked, as in any scenario.
+ * A busy week, with few pads for many robots, 10 % frame loss, and a daily crash of every member.
+ * All guarantees are checked, as in any scenario.
  */
 
 import type { Timing } from '../../src/protocol/index.ts';
 import { LAN_TIMING } from '../../src/radio/timing.ts';
 import type { PolicyName } from '../../src/roles/charging/index.ts';
-import { type ChargingSettings, RECOMMENDED_CHARGING } from '../../src/roles/charging/index.ts';
+import { type ChargingSettings } from '../../src/roles/charging/index.ts';
 import { CALM } from '../air/impairments.ts';
 import type { TimedEvent } from '../faults/faults.ts';
 import { scenarioWith } from '../scenario/defaults.ts';
 import { memberIds, type Scenario } from '../scenario/scenario.ts';
 import { RandomStream } from '../world/random-stream.ts';
 import type { Bodies } from '../world/swarm-options.ts';
-import { bodiesOf, type DutyProfile } from './plan.ts';
 
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
@@ -37,7 +36,7 @@ const LEVELS = { requestBelow: 20, chargeTo: 90, criticalBelow: 10 };
  * A visit takes half an hour, so a pad may stay idle for minutes after a crash. Beats and leases on
  * that scale, and staggered answers, cut the frames of a week by a factor of a thousand.
  */
-const TIMING: Timing = {
+export const WEEK_TIMING: Timing = {
   ...LAN_TIMING,
   slotMs: 500,
   retryMs: 2000,
@@ -61,7 +60,7 @@ export function weekOf(policy: PolicyName, { seed, robots, pads, days }: WeekOpt
     robots,
     pads,
     speed: 1,
-    timing: TIMING,
+    timing: WEEK_TIMING,
     bodies: FLEET,
     charging: { ...LEVELS, policy },
     // A full replacement would reward an empty battery with charge that no pad has delivered.
@@ -79,47 +78,11 @@ export function weekWith(charging: ChargingSettings, options: WeekOptions): Scen
 }
 
 /** The swarm's levels define the pace of the bodies, so each robot overrides them instead. */
-function withLevels(week: Scenario, levels: ChargingSettings): Scenario {
+export function withLevels(week: Scenario, levels: ChargingSettings): Scenario {
   const { requestBelow, topUpBelow, chargeTo, criticalBelow } = levels;
   const own = { charging: { requestBelow, topUpBelow, chargeTo, criticalBelow } };
   const robots = memberIds(week).slice(0, week.robots);
   return { ...week, fleet: Object.fromEntries(robots.map((id) => [id, own])) };
-}
-
-/** A week without faults for the robots of `roost plan`. Their work times vary by 20 %. */
-export function calmWeekOf(profile: DutyProfile, options: WeekOptions): Scenario {
-  const { seed, robots, pads, days } = options;
-  const { requestBelow, topUpBelow, chargeTo, schedule } = profile;
-  return scenarioWith({
-    seed,
-    robots,
-    pads,
-    speed: 1,
-    timing: TIMING,
-    forMs: days * DAY_MS,
-    bodies: { ...bodiesOf(profile), differ: 0.2 },
-    charging: { requestBelow, topUpBelow, chargeTo, criticalBelow: LEVELS.criticalBelow },
-    schedule,
-  });
-}
-
-/** Each step adds to the one before: the settings of `roost init`, reported activity, a window. */
-export const SHIFT_RULES = ['before', 'top-ups', 'activity', 'schedule'] as const;
-
-/** A week of the default robots of `roost plan`, with jobs for two thirds of a 16-hour shift. */
-export function shiftWeekOf(rules: (typeof SHIFT_RULES)[number], options: WeekOptions): Scenario {
-  const has = (step: typeof rules): boolean =>
-    SHIFT_RULES.indexOf(rules) >= SHIFT_RULES.indexOf(step);
-  const times = { batteryMs: 8 * HOUR_MS, chargeMs: 90 * MINUTE_MS, wayMs: MINUTE_MS };
-  const week = calmWeekOf({ ...times, requestBelow: 35, chargeTo: 90 }, options);
-  const shift = { from: '06:00', to: '22:00' };
-  return {
-    ...(has('top-ups') ? withLevels(week, RECOMMENDED_CHARGING) : week),
-    jobs: { jobMs: 20 * MINUTE_MS, idleMs: 10 * MINUTE_MS, shift, reports: has('activity') },
-    schedule: has('schedule')
-      ? [{ from: '02:00', to: '06:00', topUpBelow: 95, chargeTo: 100 }]
-      : [],
-  };
 }
 
 /** Downtime after a crash, from an automatic reboot to waiting for a person. */

@@ -4,23 +4,17 @@
  */
 import { nodeCrypto } from '../../firmware/platform/crypto.ts';
 import {
-  DISPATCHERS,
   DOCKING_BUDGET,
   dispatcherRow,
   ledgerOf,
   noWaitingLimit,
   policyRow,
 } from '../../sim/plan/compare.ts';
-import {
-  SHIFT_RULES,
-  shiftWeekOf,
-  type WeekOptions,
-  weekOf,
-  weekWith,
-} from '../../sim/plan/week.ts';
+import { type WeekOptions, weekOf, weekWith } from '../../sim/plan/week.ts';
 import { columns } from '../../sim/report/columns.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { RECOMMENDED_CHARGING } from '../../src/roles/charging/levels.ts';
+import { DISPATCHERS, jobFigures, SHIFT_RULES, shiftWeekOf } from '../sim/plan/weeks.ts';
 import { progress } from './contenders.ts';
 import { type Figure, figure } from './figures.ts';
 
@@ -127,7 +121,7 @@ export async function shift(): Promise<Figure[]> {
       const week = shiftWeekOf(rules, { seed, robots: 10, pads: 2, days: 7 });
       const { ledger, failure } = ledgerOf(nodeCrypto, week);
       if (failure) throw new Error(`seed ${seed}: ${failure.promise}: ${failure.what}`);
-      return { ...ledger.jobFigures()!, ...ledger.swarm.outcomes.total };
+      return { ...jobFigures(ledger)!, ...ledger.swarm.outcomes.total };
     });
     const of = (name: string, unit: string, value: (week: (typeof weeks)[number]) => number) =>
       figure(`${rules}: ${name}`, unit, weeks.map(value));

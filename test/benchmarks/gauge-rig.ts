@@ -1,6 +1,5 @@
 /** Runs robots with one kind of battery in virtual time, and judges them by the true level. */
 import { nodeCrypto } from '../../firmware/platform/crypto.ts';
-import { siteOf } from '../../sim/plan/sites.ts';
 import { quantile } from '../../sim/report/statistics.ts';
 import { Run } from '../../sim/run/run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
@@ -10,6 +9,7 @@ import type { Host } from '../../sim/world/host.ts';
 import type { Interruption, Observer } from '../../sim/world/observer.ts';
 import type { Swarm } from '../../sim/world/swarm.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
+import { siteOf } from '../sim/plan/sites.ts';
 
 const MINUTE_MS = 60_000;
 const REST_SHARE = 0.5;

@@ -3,6 +3,8 @@
  * ROOST_SEED sets the first seed. The figures do not depend on the machine.
  */
 import { nodeCrypto } from '../../firmware/platform/crypto.ts';
+import { workLimitOf } from '../../sim/plan/plan.ts';
+import { columns } from '../../sim/report/columns.ts';
 import {
   dispatcherShareOf,
   OVERLOADED_FLEETS,
@@ -10,9 +12,7 @@ import {
   profileOfFleet,
   type SteadyState,
   steadyStateOf,
-} from '../../sim/plan/overload.ts';
-import { workLimitOf } from '../../sim/plan/plan.ts';
-import { columns } from '../../sim/report/columns.ts';
+} from '../sim/plan/overload.ts';
 import { progress } from './contenders.ts';
 import { type Figure, figure } from './figures.ts';
 

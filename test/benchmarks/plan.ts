@@ -5,11 +5,11 @@
 import { nodeCrypto } from '../../firmware/platform/crypto.ts';
 import { ledgerOf } from '../../sim/plan/compare.ts';
 import { type DutyProfile, planOf } from '../../sim/plan/plan.ts';
-import { calmWeekOf } from '../../sim/plan/week.ts';
 import { columns } from '../../sim/report/columns.ts';
 import { quantile } from '../../sim/report/statistics.ts';
 import { formatDuration } from '../../src/common/format.ts';
 import { RECOMMENDED_CHARGING } from '../../src/roles/charging/levels.ts';
+import { calmWeekOf } from '../sim/plan/weeks.ts';
 import { progress } from './contenders.ts';
 import { type Figure, figure } from './figures.ts';
 

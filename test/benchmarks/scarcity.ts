@@ -1,13 +1,10 @@
 /** Measures fleets with scarce pads, in simulated days. The figures do not depend on the machine. */
 import { nodeCrypto } from '../../firmware/platform/crypto.ts';
-import {
-  bestDispatch,
-  DISPATCHERS,
-  DOCKING_BUDGET,
-  dispatcherRow,
-  ledgerOf,
-} from '../../sim/plan/compare.ts';
-import { harmOf } from '../../sim/plan/faulty-robot.ts';
+import { bestDispatch, DOCKING_BUDGET, dispatcherRow, ledgerOf } from '../../sim/plan/compare.ts';
+import { columns } from '../../sim/report/columns.ts';
+import { quantile } from '../../sim/report/statistics.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { harmOf } from '../sim/plan/faulty-robot.ts';
 import {
   type FaultySite,
   faultySiteOf,
@@ -18,10 +15,8 @@ import {
   type SiteFailure,
   siteOf,
   sizeAt,
-} from '../../sim/plan/sites.ts';
-import { columns } from '../../sim/report/columns.ts';
-import { quantile } from '../../sim/report/statistics.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
+} from '../sim/plan/sites.ts';
+import { DISPATCHERS } from '../sim/plan/weeks.ts';
 import { progress } from './contenders.ts';
 import { type Figure, figure } from './figures.ts';
 

@@ -4,9 +4,9 @@ import { expect, test } from 'vitest';
 import type { TimedEvent } from '../../../sim/faults/faults.ts';
 import { dispatcherRow, noWaitingLimit } from '../../../sim/plan/compare.ts';
 import { dispatch } from '../../../sim/plan/dispatcher.ts';
-import { faultySiteOf } from '../../../sim/plan/sites.ts';
 import { weekOf } from '../../../sim/plan/week.ts';
 import { inCampaign, sampled } from '../../support/campaign.ts';
+import { faultySiteOf } from './sites.ts';
 
 const RULE = { callBelow: 50, reserve: 0, lead: 60 };
 const weekWith = (robots: number, pads: number, seed = 1) =>

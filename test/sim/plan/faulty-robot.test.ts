@@ -1,9 +1,9 @@
 /** A fleet with one faulty robot, and the judge of the benchmark `faulty`. */
 import { describe, expect, test } from 'vitest';
 import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
-import { harmOf } from '../../../sim/plan/faulty-robot.ts';
-import { faultySiteOf, type RobotDefect, siteOf } from '../../../sim/plan/sites.ts';
 import { batteryDay, HOUR_MS } from '../battery-day.ts';
+import { harmOf } from './faulty-robot.ts';
+import { faultySiteOf, type RobotDefect, siteOf } from './sites.ts';
 
 const SITE = siteOf({ seed: 1, robots: 2, pads: 1, guard: 'controller', restShare: 0.1 }, 'none');
 

@@ -59,9 +59,7 @@ inCampaign(() => {
     expect(planOf(12, 1, topUp).workShare).toBeCloseTo(planOf(12, 1, PROFILE).workShare, 2);
     expect(planOf(5, 1, { ...PROFILE, topUpBelow: 0 })).toEqual(planOf(5, 1, PROFILE));
   });
-});
 
-inCampaign(() => {
   test('a window counts by its length, and a short one does not fill the fleet', () => {
     const planWith = (from: string, to: string) => {
       const profile: DutyProfile = { ...PROFILE, schedule: [{ from, to, topUpBelow: 80 }] };

@@ -2,16 +2,16 @@
 import { expect, test } from 'vitest';
 import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
 import { dispatch } from '../../../sim/plan/dispatcher.ts';
+import { workLimitOf } from '../../../sim/plan/plan.ts';
+import { batteryDay, HOUR_MS, MINUTE_MS } from '../battery-day.ts';
 import {
   dispatcherShareOf,
   OVERLOADED_FLEETS,
   overloadedSiteOf,
   profileOfFleet,
   steadyStateOf,
-} from '../../../sim/plan/overload.ts';
-import { workLimitOf } from '../../../sim/plan/plan.ts';
-import { batteryDay, HOUR_MS, MINUTE_MS } from '../battery-day.ts';
-import { site } from './site.ts';
+} from './overload.ts';
+import { site } from './sites.ts';
 
 test.each(Object.entries(OVERLOADED_FLEETS))(
   'the fleet %s keeps its reserve, and works about as much as with a dispatcher',

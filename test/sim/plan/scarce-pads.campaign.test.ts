@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { scenarioWith } from '../../../sim/scenario/defaults.ts';
 import { batteryDay, HOUR_MS, LEVELS, MINUTE_MS } from '../battery-day.ts';
-import { site } from './site.ts';
+import { site } from './sites.ts';
 
 test('eight robots rest early, and keep charging fully, after one of two pads has failed', () => {
   const { outcomes, all } = batteryDay(site(8, 2, 'dead pad'));

@@ -1,7 +1,7 @@
 /** A part of the matrix of `npm run bench -- --only sites`. */
 import { expect, test } from 'vitest';
-import { SITE_FAILURES, type SiteFailure, siteOf } from '../../../sim/plan/sites.ts';
 import { batteryDay } from '../battery-day.ts';
+import { SITE_FAILURES, type SiteFailure, siteOf } from './sites.ts';
 
 const SITES = [
   { robots: 3, pads: 1, guard: 'robots' },

@@ -6,7 +6,7 @@ import { avoidablyEmpty } from '../../../sim/plan/dispatcher.ts';
 import { Run } from '../../../sim/run/run.ts';
 import { sampled } from '../../support/campaign.ts';
 import { batteryDay, HOUR_MS, LEVELS, MINUTE_MS } from '../battery-day.ts';
-import { site } from './site.ts';
+import { site } from './sites.ts';
 
 sampled(test).each([15, 8])(
   'five robots that start at %i percent share one pad in short charges',

@@ -3,15 +3,10 @@ import { expect, test } from 'vitest';
 import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
 import { dispatcherRow, ledgerOf, policyRow } from '../../../sim/plan/compare.ts';
 import { planOf } from '../../../sim/plan/plan.ts';
-import {
-  calmWeekOf,
-  type SHIFT_RULES,
-  shiftWeekOf,
-  weekOf,
-  weekWith,
-} from '../../../sim/plan/week.ts';
+import { weekOf, weekWith } from '../../../sim/plan/week.ts';
 import { RECOMMENDED_CHARGING } from '../../../src/roles/charging/levels.ts';
 import type { PolicyName } from '../../../src/roles/charging/policy.ts';
+import { calmWeekOf, jobFigures, SHIFT_RULES, shiftWeekOf } from './weeks.ts';
 
 const FLEET = { seed: 1, robots: 17, pads: 1, days: 3 };
 
@@ -51,7 +46,7 @@ test('with reported activity and a window, jobs finish and the shift starts full
     const week = shiftWeekOf(rules, { seed: 1, robots: 5, pads: 1, days: 3 });
     const { ledger, failure } = ledgerOf(nodeCrypto, week);
     expect(failure).toBeNull();
-    return ledger.jobFigures()!;
+    return jobFigures(ledger)!;
   };
   const [before, after] = [jobsUnder('before'), jobsUnder('schedule')];
   expect(before.interrupted).toBeGreaterThan(20);
@@ -82,6 +77,6 @@ test.each([
   const { ledger } = ledgerOf(nodeCrypto, { ...week, jobs });
   const plan = planOf(robots, 1, profile);
   expect(plan.workShare).toBeCloseTo(mean(ledger.workedMs()) / week.forMs, 1.6);
-  const endPercent = mean(ledger.jobFigures()!.shiftStartLevels);
+  const endPercent = mean(jobFigures(ledger)!.shiftStartLevels);
   expect(Math.abs(plan.windows![0]!.endPercent - endPercent)).toBeLessThan(5);
 });

@@ -2,8 +2,9 @@
 import { expect, test } from 'vitest';
 import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
 import { ledgerOf, policyRow } from '../../../sim/plan/compare.ts';
-import { shiftWeekOf, weekWith } from '../../../sim/plan/week.ts';
+import { weekWith } from '../../../sim/plan/week.ts';
 import { RECOMMENDED_CHARGING } from '../../../src/roles/charging/levels.ts';
+import { jobFigures, shiftWeekOf } from './weeks.ts';
 
 const FLEET = { seed: 1, robots: 3, pads: 1, days: 1 };
 
@@ -19,5 +20,5 @@ test('with the recommended settings, robots charge and none runs empty', () => {
 test('with reported activity and a window, robots finish jobs', () => {
   const { failure, ledger } = ledgerOf(nodeCrypto, shiftWeekOf('schedule', FLEET));
   expect(failure).toBeNull();
-  expect(ledger.jobFigures()!.done).toBeGreaterThan(FLEET.robots);
+  expect(jobFigures(ledger)!.done).toBeGreaterThan(FLEET.robots);
 });

@@ -1,17 +1,18 @@
 /** Owners' fleets that need more charge than their pads supply, measured in a steady state. */
-import { type ChargingSettings, RECOMMENDED_CHARGING } from '../../src/roles/charging/index.ts';
-import type { TraceEvent } from '../../src/runtime/trace.ts';
-import type { Crypto } from '../../src/wire/crypto.ts';
-import { runObserved } from '../run/run.ts';
-import { type Scenario, timingNumbers } from '../scenario/scenario.ts';
-import type { Battery } from '../world/battery-kinds.ts';
-import { robotBodyOf } from '../world/body.ts';
-import type { DownReason, Failure } from '../world/failure.ts';
-import type { Host } from '../world/host.ts';
-import type { Observer } from '../world/observer.ts';
-import type { Swarm } from '../world/swarm.ts';
-import { DISPATCH_RULES, dispatch } from './dispatcher.ts';
-import { bodiesOf, type DutyProfile } from './plan.ts';
+
+import { DISPATCH_RULES, dispatch } from '../../../sim/plan/dispatcher.ts';
+import { bodiesOf, type DutyProfile } from '../../../sim/plan/plan.ts';
+import { runObserved } from '../../../sim/run/run.ts';
+import { type Scenario, timingNumbers } from '../../../sim/scenario/scenario.ts';
+import type { Battery } from '../../../sim/world/battery-kinds.ts';
+import { robotBodyOf } from '../../../sim/world/body.ts';
+import type { DownReason, Failure } from '../../../sim/world/failure.ts';
+import type { Host } from '../../../sim/world/host.ts';
+import type { Observer } from '../../../sim/world/observer.ts';
+import type { Swarm } from '../../../sim/world/swarm.ts';
+import { type ChargingSettings, RECOMMENDED_CHARGING } from '../../../src/roles/charging/index.ts';
+import type { TraceEvent } from '../../../src/runtime/trace.ts';
+import type { Crypto } from '../../../src/wire/crypto.ts';
 import { siteOf } from './sites.ts';
 
 const MINUTE_MS = 60_000;

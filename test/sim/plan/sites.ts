@@ -1,11 +1,12 @@
 /** Ordinary sites at real speed, and the single failures that make their pads scarce. */
-import { robotsAccept } from '../../src/protocol/index.ts';
-import { LAN_TIMING } from '../../src/radio/timing.ts';
-import { RECOMMENDED_CHARGING } from '../../src/roles/charging/index.ts';
-import type { TimedEvent } from '../faults/faults.ts';
-import { scenarioWith } from '../scenario/defaults.ts';
-import type { Scenario } from '../scenario/scenario.ts';
-import { bodiesOf } from './plan.ts';
+
+import type { TimedEvent } from '../../../sim/faults/faults.ts';
+import { bodiesOf } from '../../../sim/plan/plan.ts';
+import { scenarioWith } from '../../../sim/scenario/defaults.ts';
+import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import { robotsAccept } from '../../../src/protocol/index.ts';
+import { LAN_TIMING } from '../../../src/radio/timing.ts';
+import { RECOMMENDED_CHARGING } from '../../../src/roles/charging/index.ts';
 
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
@@ -119,4 +120,9 @@ export function mixedSiteOf(site: Site): Scenario {
     rescuePercent: RECOMMENDED_CHARGING.criticalBelow,
     fleet: Object.fromEntries(robots),
   };
+}
+
+export function site(robots: number, pads: number, failure: SiteFailure, hours = 28): Scenario {
+  const day = siteOf({ seed: 1, robots, pads, guard: 'controller', restShare: 0.6 }, failure);
+  return { ...day, forMs: hours * HOUR_MS };
 }

@@ -1,13 +1,14 @@
 /** Judges by the true charge what the faulty robot of a site (`faultySiteOf`) does to the others. */
-import type { AlarmCode } from '../../src/protocol/index.ts';
-import type { TraceEvent } from '../../src/runtime/trace.ts';
-import type { Crypto } from '../../src/wire/crypto.ts';
-import { run } from '../run/run.ts';
-import type { Scenario } from '../scenario/scenario.ts';
-import type { DownReason, Failure } from '../world/failure.ts';
-import type { Host } from '../world/host.ts';
-import type { Observer } from '../world/observer.ts';
-import { DISPATCH_RULES, dispatch } from './dispatcher.ts';
+
+import { DISPATCH_RULES, dispatch } from '../../../sim/plan/dispatcher.ts';
+import { run } from '../../../sim/run/run.ts';
+import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import type { DownReason, Failure } from '../../../sim/world/failure.ts';
+import type { Host } from '../../../sim/world/host.ts';
+import type { Observer } from '../../../sim/world/observer.ts';
+import type { AlarmCode } from '../../../src/protocol/index.ts';
+import type { TraceEvent } from '../../../src/runtime/trace.ts';
+import type { Crypto } from '../../../src/wire/crypto.ts';
 
 const FAULTY = 'r1';
 
