@@ -2,6 +2,8 @@
  * Parses the commands of `roost board`, one per line. Most name a part, its owner and a state, such
  * as `relay p1 welded` or `relay p1 ok`.
  */
+
+import { type ParseFailure, parseFailure, plainCommand } from '../pty/console.ts';
 import type { ContactFault } from './physics/contact.ts';
 import type { RelayFault } from './physics/relay.ts';
 import type { GaugeFault } from './sensors/gauge.ts';
@@ -9,7 +11,8 @@ import type { GaugeFault } from './sensors/gauge.ts';
 /** Commands whose only argument is a board. */
 const BOARD_VERBS = ['unplug', 'plug', 'cut', 'reset', 'hang', 'resume'] as const;
 
-export type Command =
+/** The commands that affect the world, as opposed to a board's electronics or the emulator. */
+export type WorldCommand =
   | { readonly do: 'relay'; readonly id: string; readonly fault: RelayFault | null }
   | {
       readonly do: 'contact' | 'feedback';
@@ -23,19 +26,15 @@ export type Command =
   | { readonly do: 'miss'; readonly id: string; readonly times: number }
   | { readonly do: 'aim'; readonly id: string; readonly pad: string | null }
   | { readonly do: 'put'; readonly id: string; readonly pad: string }
-  | { readonly do: 'power'; readonly id: string; readonly on: boolean }
+  | { readonly do: 'take'; readonly id: string }
+  | { readonly do: 'power'; readonly id: string; readonly on: boolean };
+
+export type Command =
+  | WorldCommand
   | { readonly do: 'garbage'; readonly id: string; readonly bytes: number }
   | { readonly do: 'firmware'; readonly id: string; readonly name: string }
-  | { readonly do: 'take'; readonly id: string }
   | { readonly do: (typeof BOARD_VERBS)[number]; readonly id: string }
-  | { readonly do: 'stats' }
-  | { readonly do: 'help' | 'quit' };
-
-/** A line that failed to parse, with the error and a hint. */
-interface ParseFailure {
-  readonly do: 'none';
-  readonly wrong: string;
-}
+  | { readonly do: 'stats' | 'help' | 'quit' };
 
 /** The valid ids for each kind of command target. */
 export interface Names {
@@ -74,28 +73,18 @@ const MAX_MISSES = 1000;
 const DEFAULT_BYTES = 100;
 
 type Parsed = Command | ParseFailure;
-type Parse = (args: readonly string[], names: Names) => Parsed;
+/** Returns null if the arguments after the id are wrong. */
+type Parse = (id: string, args: readonly string[], names: Names) => Parsed | null;
+/** What the first argument names, the usage that is shown on error, and the parser of the rest. */
+type Verb = readonly [who: keyof Names, form: string, parse: Parse];
 
 export function parseCommand(line: string, names: Names): Parsed {
   const [verb = '', ...args] = line.trim().split(/\s+/);
-  const parse = VERBS.get(verb);
-  return (
-    parse?.(args, names) ??
-    parseFailure(`unknown command '${verb}'; type help to list the commands`)
-  );
-}
-
-/** A parser for a command whose first argument is an id. `form` is the usage shown on error. */
-function targetedParser(
-  who: keyof Names,
-  form: string,
-  rest: (id: string, args: readonly string[], names: Names) => Parsed | null,
-): Parse {
-  return ([id, ...args], names) => {
-    if (id === undefined) return parseFailure(`usage: ${form}`);
-    if (!names[who].includes(id)) return unknown(id, who, names);
-    return rest(id, args, names) ?? parseFailure(`usage: ${form}`);
-  };
+  if (!Object.hasOwn(VERBS, verb)) return plainCommand(['stats', 'help', 'quit'], verb, args);
+  const [who, form, parse] = VERBS[verb]!;
+  const [id, ...rest] = args;
+  if (id !== undefined && !names[who].includes(id)) return unknown(id, who, names);
+  return (id !== undefined && parse(id, rest, names)) || parseFailure(`usage: ${verb} ${form}`);
 }
 
 const KINDS: Readonly<Record<keyof Names, string>> = {
@@ -111,10 +100,18 @@ function unknown(id: string, who: keyof Names, names: Names): ParseFailure {
   return parseFailure(`'${id}' is not a ${KINDS[who]}; ${known}`);
 }
 
-/** Parses one of `faults`. Null for `ok`, and undefined for anything else. */
-function faultOf<Fault extends string>(args: readonly string[], faults: readonly Fault[]) {
-  if (args.length !== 1) return undefined;
-  return args[0] === 'ok' ? null : faults.find((fault) => fault === args[0]);
+/** A command whose last argument is one of `faults`, or `ok` for null. */
+function faultVerb<const Fault extends string>(
+  who: keyof Names,
+  target: string,
+  faults: readonly Fault[],
+  make: (id: string, fault: Fault | null) => Command,
+): Verb {
+  const parse: Parse = (id, args) => {
+    const fault = args[0] === 'ok' ? null : faults.find((one) => one === args[0]);
+    return args.length !== 1 || fault === undefined ? null : make(id, fault);
+  };
+  return [who, `${target} ${faults.join('|')}|ok`, parse];
 }
 
 /** Parses a number within bounds, which is optional if it has a default. Null if invalid. */
@@ -127,128 +124,89 @@ function numberOf(args: readonly string[], min: number, max: number, fallback?: 
 
 const CONTACT_FAULTS = ['open', 'closed', 'flapping'] as const;
 
-const VERBS: ReadonlyMap<string, Parse> = new Map<string, Parse>([
-  [
-    'relay',
-    targetedParser('pads', 'relay PAD welded|dead|ok', (id, args) => {
-      const fault = faultOf(args, ['welded', 'dead']);
-      return fault === undefined ? null : { do: 'relay', id, fault };
-    }),
-  ],
-  [
-    'feedback',
-    targetedParser('pads', 'feedback PAD open|closed|flapping|ok', (id, args) => {
-      const fault = faultOf(args, CONTACT_FAULTS);
-      return fault === undefined ? null : { do: 'feedback', id, fault };
-    }),
-  ],
-  [
-    'contact',
-    targetedParser('everybody', 'contact ID open|closed|flapping|ok', (id, args) => {
-      const fault = faultOf(args, CONTACT_FAULTS);
-      return fault === undefined ? null : { do: 'contact', id, fault };
-    }),
-  ],
-  [
-    'amps',
-    targetedParser('pads', `amps PAD AMPS|ok (0 to ${MAX_AMPS} A)`, (id, args) => {
+const VERBS: Readonly<Record<string, Verb>> = {
+  relay: faultVerb('pads', 'PAD', ['welded', 'dead'], (id, fault) => ({ do: 'relay', id, fault })),
+  feedback: faultVerb('pads', 'PAD', CONTACT_FAULTS, (id, fault) => ({
+    do: 'feedback',
+    id,
+    fault,
+  })),
+  contact: faultVerb('everybody', 'ID', CONTACT_FAULTS, (id, fault) => ({
+    do: 'contact',
+    id,
+    fault,
+  })),
+  ina219: faultVerb('boards', 'ID', ['absent'], (id, fault) => ({
+    do: 'ina219',
+    id,
+    isThere: fault === null,
+  })),
+  battery: faultVerb('robots', 'ROBOT', ['stuck', 'jumping', 'off'], (id, fault) => ({
+    do: 'battery',
+    id,
+    fault,
+  })),
+  amps: [
+    'pads',
+    `PAD AMPS|ok (0 to ${MAX_AMPS} A)`,
+    (id, args) => {
       if (args.length === 1 && args[0] === 'ok') return { do: 'amps', id, amps: null };
       const amps = numberOf(args, 0, MAX_AMPS);
       return amps === null ? null : { do: 'amps', id, amps };
-    }),
+    },
   ],
-  [
-    'ina219',
-    targetedParser('boards', 'ina219 ID absent|ok', (id, args) => {
-      const fault = faultOf(args, ['absent']);
-      return fault === undefined ? null : { do: 'ina219', id, isThere: fault === null };
-    }),
-  ],
-  [
-    'battery',
-    targetedParser('robots', 'battery ROBOT stuck|jumping|off|ok', (id, args) => {
-      const fault = faultOf(args, ['stuck', 'jumping', 'off']);
-      return fault === undefined ? null : { do: 'battery', id, fault };
-    }),
-  ],
-  [
-    'charge',
-    targetedParser('robots', 'charge ROBOT PERCENT (0 to 100)', (id, args) => {
+  charge: [
+    'robots',
+    'ROBOT PERCENT (0 to 100)',
+    (id, args) => {
       const percent = numberOf(args, 0, 100);
       return percent === null ? null : { do: 'charge', id, percent };
-    }),
+    },
   ],
-  [
-    'miss',
-    targetedParser('robots', `miss ROBOT [COUNT] (0 to ${MAX_MISSES} approaches)`, (id, args) => {
+  miss: [
+    'robots',
+    `ROBOT [COUNT] (0 to ${MAX_MISSES} approaches)`,
+    (id, args) => {
       const times = numberOf(args, 0, MAX_MISSES, 1);
       return times === null || !Number.isInteger(times) ? null : { do: 'miss', id, times };
-    }),
+    },
   ],
-  [
-    'aim',
-    targetedParser('robots', 'aim ROBOT PAD|any', (id, args, names) => {
-      if (args.length !== 1) return null;
-      if (args[0] === 'any') return { do: 'aim', id, pad: null };
-      return toPad(args[0]!, names, (pad) => ({ do: 'aim', id, pad }));
-    }),
+  aim: [
+    'robots',
+    'ROBOT PAD|any',
+    (id, args, names) =>
+      args.join(' ') === 'any' ? { do: 'aim', id, pad: null } : toPad('aim', id, args, names),
   ],
-  [
-    'put',
-    targetedParser('robots', 'put ROBOT PAD', (id, args, names) =>
-      args.length === 1 ? toPad(args[0]!, names, (pad) => ({ do: 'put', id, pad })) : null,
-    ),
+  put: ['robots', 'ROBOT PAD', (id, args, names) => toPad('put', id, args, names)],
+  power: [
+    'switches',
+    'PAD on|off',
+    (id, args) =>
+      /^(on|off)$/.test(args.join(' ')) ? { do: 'power', id, on: args[0] === 'on' } : null,
   ],
-  [
-    'power',
-    targetedParser('switches', 'power PAD on|off', (id, args) =>
-      args.length === 1 && (args[0] === 'on' || args[0] === 'off')
-        ? { do: 'power', id, on: args[0] === 'on' }
-        : null,
-    ),
-  ],
-  [
-    'garbage',
-    targetedParser('boards', `garbage ID [BYTES] (1 to ${MAX_BYTES})`, (id, args) => {
+  garbage: [
+    'boards',
+    `ID [BYTES] (1 to ${MAX_BYTES})`,
+    (id, args) => {
       const bytes = numberOf(args, 1, MAX_BYTES, DEFAULT_BYTES);
       return bytes === null ? null : { do: 'garbage', id, bytes: Math.floor(bytes) };
-    }),
+    },
   ],
-  [
-    'firmware',
-    targetedParser('boards', 'firmware ID standard|roost|FILE.hex', (id, args) =>
-      args.length === 1 ? { do: 'firmware', id, name: args[0]! } : null,
-    ),
+  firmware: [
+    'boards',
+    'ID standard|roost|FILE.hex',
+    (id, args) => (args.length === 1 ? { do: 'firmware', id, name: args[0]! } : null),
   ],
-  [
-    'take',
-    targetedParser('robots', 'take ROBOT', (id, args) => withoutArgs(args, { do: 'take', id })),
-  ],
-  ...BOARD_VERBS.map(
-    (verb) =>
-      [
-        verb,
-        targetedParser('boards', `${verb} ID`, (id, args) => withoutArgs(args, { do: verb, id })),
-      ] as const,
-  ),
-  ...(['stats', 'help', 'quit'] as const).map(
-    (verb) =>
-      [
-        verb,
-        (args: readonly string[]) =>
-          args.length === 0 ? { do: verb } : parseFailure(`${verb} takes no arguments`),
-      ] as const,
-  ),
-]);
+  take: ['robots', 'ROBOT', withoutArgs('take')],
+  ...Object.fromEntries(BOARD_VERBS.map((verb) => [verb, ['boards', 'ID', withoutArgs(verb)]])),
+};
 
-function toPad(pad: string, names: Names, made: (pad: string) => Command): Parsed {
-  return names.pads.includes(pad) ? made(pad) : unknown(pad, 'pads', names);
+function toPad(verb: 'aim' | 'put', id: string, args: readonly string[], names: Names) {
+  if (args.length !== 1) return null;
+  const pad = args[0]!;
+  return names.pads.includes(pad) ? { do: verb, id, pad } : unknown(pad, 'pads', names);
 }
 
-function withoutArgs(args: readonly string[], command: Command): Command | null {
-  return args.length === 0 ? command : null;
-}
-
-function parseFailure(what: string): ParseFailure {
-  return { do: 'none', wrong: what };
+function withoutArgs(verb: 'take' | (typeof BOARD_VERBS)[number]): Parse {
+  return (id, args) => (args.length === 0 ? { do: verb, id } : null);
 }

@@ -5,19 +5,16 @@
 
 import type { Timeline } from '../../../src/radio/timeline.ts';
 import { RandomStream } from '../../world/random-stream.ts';
-import { type Command, HELP, type Names, parseCommand } from './commands.ts';
-import {
-  type BoardEmulatorEvent,
-  eventOfChange,
-  type Statistics,
-  statisticsText,
-} from './events.ts';
+import { answerLine, type Reply } from '../pty/console.ts';
+import { HELP, type Names, parseCommand } from './commands.ts';
+import { type BoardEmulatorEvent, type Statistics, statisticsText } from './events.ts';
 import { applyWorldCommand } from './faults.ts';
 import { Pacer } from './mcu/pace.ts';
 import type { World } from './physics/world.ts';
 import { BoardPort } from './port.ts';
 import {
   type EmulatorSetup,
+  type EmulatorSetupOptions,
   makeEmulatorSetup,
   type PadMember,
   type RobotMember,
@@ -74,16 +71,8 @@ export type EmulatedMember = (RobotMember | PadMember) & {
   readonly setting: string;
 };
 
-interface EmulatorOptions {
+interface EmulatorOptions extends Omit<EmulatorSetupOptions, 'nowMs' | 'onChange' | 'onEvent'> {
   readonly members: readonly EmulatedMember[];
-  /** Robots and pads without a board. */
-  readonly bodies: { readonly robots: readonly string[]; readonly pads: readonly string[] };
-  /** How many times faster than real time batteries charge and drain. */
-  readonly speed: number;
-  /** The initial charge, 0 to 1. */
-  readonly charge: number;
-  readonly driveMs: number;
-  readonly seed: number;
   readonly timeline: Timeline;
   /** Returns the Intel HEX text of a firmware by name or path. Throws a user-readable error. */
   readonly hexOf: (name: string) => string;
@@ -112,7 +101,7 @@ export class BoardEmulator {
     this.setup = makeEmulatorSetup({
       ...options,
       nowMs: this.startMs,
-      onChange: (change, atMs) => this.emit(eventOfChange(change), atMs),
+      onChange: (change, atMs) => this.emit(change, atMs),
       onEvent: (event) => this.emit(event),
     });
     const { world, boards } = this.setup;
@@ -153,27 +142,12 @@ export class BoardEmulator {
   }
 
   /** Executes one command line and emits the answer. Resolves to false after `quit`. */
-  async command(line: string): Promise<boolean> {
-    const command = line.trim();
-    if (command === '') return true;
-    const parsed = parseCommand(command, this.names);
-    this.pace.catchUp();
-    if (parsed.do === 'none') {
-      this.emit({ event: 'answer', command, ok: false, text: parsed.wrong });
-      return true;
-    }
-    if (parsed.do === 'stats') {
-      const statistics = this.statistics();
-      const text = statisticsText(statistics);
-      this.emit({ event: 'answer', command, ok: true, text, statistics });
-      return true;
-    }
-    const answer = await this.execute(parsed).then(
-      (text) => ({ ok: true, text }),
-      (error: unknown) => ({ ok: false, text: error instanceof Error ? error.message : 'failed' }),
+  command(line: string): Promise<boolean> {
+    return answerLine(
+      line,
+      (command) => this.execute(command),
+      (answer) => this.emit(answer),
     );
-    this.emit({ event: 'answer', command, ...answer });
-    return parsed.do !== 'quit';
   }
 
   statistics(): Statistics {
@@ -241,8 +215,16 @@ export class BoardEmulator {
   }
 
   /** Executes a command and returns its answer. */
-  private async execute(command: Exclude<Command, { do: 'stats' }>): Promise<string> {
+  private async execute(line: string): Promise<Reply<Statistics>> {
+    const command = parseCommand(line, this.names);
+    this.pace.catchUp();
     switch (command.do) {
+      case 'none':
+        throw new Error(command.wrong);
+      case 'stats': {
+        const statistics = this.statistics();
+        return { text: statisticsText(statistics), statistics };
+      }
       case 'help':
         return HELP;
       case 'quit':

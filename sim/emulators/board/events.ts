@@ -1,5 +1,6 @@
 /** The events of `roost board`, and their output as text or as JSON lines. */
 import { formatSeconds, plural } from '../../../src/common/format.ts';
+import { type Answer, timeText } from '../pty/console.ts';
 import type { Change } from './physics/world.ts';
 
 export interface BoardStatistics {
@@ -42,72 +43,15 @@ interface ReadyBoard {
 /** An event of the emulator. `board` is the id of a member. */
 export type BoardEmulatorEvent =
   | { readonly event: 'ready'; readonly boards: readonly ReadyBoard[] }
-  | Physical
+  | Change
   | { readonly event: 'coil'; readonly board: string; readonly on: boolean }
   | { readonly event: 'led'; readonly board: string; readonly lit: boolean }
   | { readonly event: 'open' | 'closed' | 'start'; readonly board: string }
   /** The process stalled for too long to catch up, so the boards missed this much time. */
   | { readonly event: 'missed'; readonly ms: number }
   | { readonly event: 'trouble'; readonly board: string; readonly reason: string }
-  | {
-      readonly event: 'answer';
-      readonly command: string;
-      readonly ok: boolean;
-      readonly text: string;
-      readonly statistics?: Statistics;
-    }
+  | Answer<Statistics>
   | { readonly event: 'end'; readonly statistics: Statistics };
-
-/** A change in the physical world. */
-type Physical =
-  | { readonly event: 'relay' | 'contact'; readonly board: string; readonly closed: boolean }
-  | {
-      readonly event: 'motors';
-      readonly board: string;
-      /** From -100 (full reverse) to 100 (full forward). */
-      readonly left: number;
-      readonly right: number;
-    }
-  | {
-      readonly event: 'charging';
-      readonly board: string;
-      readonly pad: string | null;
-      readonly on: boolean;
-      readonly percent: number;
-    }
-  | {
-      readonly event: 'stand';
-      readonly board: string;
-      readonly at: 'outside' | 'pad' | 'beside';
-      readonly pad: string | null;
-    }
-  | { readonly event: 'bump'; readonly board: string; readonly into: string }
-  | { readonly event: 'empty'; readonly board: string };
-
-/** Converts a change in the world to an event. */
-export function eventOfChange(change: Change): BoardEmulatorEvent {
-  switch (change.what) {
-    case 'relay':
-      return { event: 'relay', board: change.pad, closed: change.closed };
-    case 'contact':
-      return { event: 'contact', board: change.id, closed: change.closed };
-    case 'motors':
-      return { event: 'motors', board: change.robot, left: change.left, right: change.right };
-    case 'charging': {
-      const { robot, pad, on } = change;
-      return { event: 'charging', board: robot, pad, on, percent: change.percent };
-    }
-    case 'stand': {
-      const { stand } = change;
-      const pad = stand.at === 'outside' ? null : stand.pad;
-      return { event: 'stand', board: change.robot, at: stand.at, pad };
-    }
-    case 'bump':
-      return { event: 'bump', board: change.robot, into: change.into };
-    case 'empty':
-      return { event: 'empty', board: change.robot };
-  }
-}
 
 /** One line of JSON; `monoMs` is time of CLOCK_MONOTONIC, as in the traces of members. */
 export function jsonLine(event: BoardEmulatorEvent, monoMs: number): string {
@@ -135,10 +79,6 @@ export function textLine(event: BoardEmulatorEvent, atMs: number): string {
 }
 
 type Line = Exclude<BoardEmulatorEvent, { readonly event: 'ready' | 'answer' | 'missed' | 'end' }>;
-
-function timeText(atMs: number): string {
-  return `${(atMs / 1000).toFixed(3).padStart(9)}  `;
-}
 
 function describeEvent(event: Line): string {
   switch (event.event) {

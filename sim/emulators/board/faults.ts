@@ -1,29 +1,9 @@
 /** Applies commands to the physical world: injects and clears faults, and moves robots. */
 import { plural } from '../../../src/common/format.ts';
-import type { Command } from './commands.ts';
+import { type WorldCommand } from './commands.ts';
 import type { Pad } from './physics/pad.ts';
 import type { Robot } from './physics/robot.ts';
 import type { EmulatorSetup } from './setup.ts';
-
-/** The commands that affect the world, as opposed to a board's electronics or the emulator. */
-export type WorldCommand = Extract<
-  Command,
-  {
-    do:
-      | 'relay'
-      | 'contact'
-      | 'feedback'
-      | 'amps'
-      | 'ina219'
-      | 'battery'
-      | 'charge'
-      | 'miss'
-      | 'aim'
-      | 'put'
-      | 'take'
-      | 'power';
-  }
->;
 
 /** Returns the answer, or throws a user-readable error. The world must be at the current time. */
 export function applyWorldCommand(command: WorldCommand, setup: EmulatorSetup): string {

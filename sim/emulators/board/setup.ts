@@ -31,7 +31,7 @@ export interface PadMember extends WithBoard {
   readonly board: PadBoard;
 }
 
-interface EmulatorSetupOptions {
+export interface EmulatorSetupOptions {
   readonly members: readonly (RobotMember | PadMember)[];
   /**
    * Robots and pads without a board. Such robots are moved by command, and such pads start powered.

@@ -1,5 +1,6 @@
 /** Parses the commands of `roost ether`, one per line. */
 import { durationAmbiguity, parseDuration } from '../../../src/common/duration.ts';
+import { type ParseFailure, parseFailure, plainCommand } from '../pty/console.ts';
 import { MAX_JAM_MS } from './noise.ts';
 
 export type Command =
@@ -7,14 +8,7 @@ export type Command =
   | { readonly do: 'jam'; readonly forMs: number }
   | { readonly do: 'loss'; readonly percent: number }
   | { readonly do: 'cut'; readonly one: string; readonly other: string }
-  | { readonly do: 'stats' }
-  | { readonly do: 'heal' | 'help' | 'quit' };
-
-/** A line that failed to parse, with the error and a hint. */
-interface ParseFailure {
-  readonly do: 'none';
-  readonly wrong: string;
-}
+  | { readonly do: 'heal' | 'stats' | 'help' | 'quit' };
 
 export const HELP = [
   "unplug r2   unplug a member's radio, which removes its serial port",
@@ -53,13 +47,8 @@ export function parseCommand(line: string, names: readonly string[]): Command | 
       if (args.length === 1 && percent >= 0 && percent <= 100) return { do: 'loss', percent };
       return parseFailure('loss requires a percentage from 0 to 100, for example: loss 20');
     }
-    case 'heal':
-    case 'stats':
-    case 'help':
-    case 'quit':
-      return args.length === 0 ? { do: verb } : parseFailure(`${verb} takes no arguments`);
     default:
-      return parseFailure(`unknown command '${verb}'; type help to list the commands`);
+      return plainCommand(['heal', 'stats', 'help', 'quit'], verb, args);
   }
 }
 
@@ -75,8 +64,4 @@ function jam(args: readonly string[]): Command | ParseFailure {
 
 function unknown(name: string, names: readonly string[]): ParseFailure {
   return parseFailure(`unknown member '${name}'; use one of ${names.join(', ')}`);
-}
-
-function parseFailure(what: string): ParseFailure {
-  return { do: 'none', wrong: what };
 }

@@ -5,7 +5,8 @@
 import { execFile } from 'node:child_process';
 import type { SharedProfile } from '../../../src/radio/profile.ts';
 import type { Timeline } from '../../../src/radio/timeline.ts';
-import { type Command, HELP, parseCommand } from './commands.ts';
+import { answerLine, type Reply } from '../pty/console.ts';
+import { HELP, parseCommand } from './commands.ts';
 import { Ether } from './ether.ts';
 import { type EtherEmulatorEvent, type Port, statisticsText } from './events.ts';
 import { type Commands, type Family, makeModule } from './modules/make.ts';
@@ -66,27 +67,8 @@ export class EtherEmulator {
   }
 
   /** Executes one command line and emits the answer. Resolves to false after `quit`. */
-  async command(line: string): Promise<boolean> {
-    const command = line.trim();
-    if (command === '') return true;
-    const parsed = parseCommand(command, this.names);
-    const { onEvent } = this.options;
-    if (parsed.do === 'none') {
-      onEvent({ event: 'answer', command, ok: false, text: parsed.wrong });
-      return true;
-    }
-    if (parsed.do === 'stats') {
-      const statistics = this.statistics();
-      const text = statisticsText(statistics);
-      onEvent({ event: 'answer', command, ok: true, text, statistics });
-      return true;
-    }
-    const answer = await this.execute(parsed).then(
-      (text) => ({ ok: true, text }),
-      (error: unknown) => ({ ok: false, text: error instanceof Error ? error.message : 'failed' }),
-    );
-    onEvent({ event: 'answer', command, ...answer });
-    return parsed.do !== 'quit';
+  command(line: string): Promise<boolean> {
+    return answerLine(line, (command) => this.execute(command), this.options.onEvent);
   }
 
   statistics(): Statistics {
@@ -114,9 +96,16 @@ export class EtherEmulator {
   }
 
   /** Executes a command and returns its answer. */
-  private async execute(command: Exclude<Command, { do: 'stats' }>): Promise<string> {
+  private async execute(line: string): Promise<Reply<Statistics>> {
+    const command = parseCommand(line, this.names);
     const { ether } = this;
     switch (command.do) {
+      case 'none':
+        throw new Error(command.wrong);
+      case 'stats': {
+        const statistics = this.statistics();
+        return { text: statisticsText(statistics), statistics };
+      }
       case 'plug':
         await this.portOf(command.port).plug();
         return `${command.port} plugged in`;

@@ -1,5 +1,6 @@
 /** The events of `roost ether`, and their output as text or as JSON lines. */
 import { formatSeconds, plural } from '../../../src/common/format.ts';
+import { type Answer, timeText } from '../pty/console.ts';
 import type { EtherEvent } from './ether.ts';
 import type { Statistics } from './tally.ts';
 
@@ -9,13 +10,7 @@ export type EtherEmulatorEvent =
   | { readonly event: 'open' | 'closed'; readonly port: string }
   | { readonly event: 'trouble'; readonly port: string; readonly reason: string }
   | { readonly event: 'air'; readonly what: EtherEvent }
-  | {
-      readonly event: 'answer';
-      readonly command: string;
-      readonly ok: boolean;
-      readonly text: string;
-      readonly statistics?: Statistics;
-    }
+  | Answer<Statistics>
   | { readonly event: 'end'; readonly statistics: Statistics };
 
 export interface Port {
@@ -39,7 +34,7 @@ export function textLine(
   atMs: number,
   names: readonly string[],
 ): string {
-  const at = `${(atMs / 1000).toFixed(3).padStart(9)}  `;
+  const at = timeText(atMs);
   switch (event.event) {
     case 'ready':
       return event.ports.map(({ id, path }) => `${id}  ${path}`).join('\n');

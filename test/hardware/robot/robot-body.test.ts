@@ -283,7 +283,7 @@ describe('a stall', () => {
       stage.openBodyOrFail.command({ do: 'leave' });
       await stage.until(
         'the contact is open',
-        () => !stage.changes.findLast((change) => change.what === 'contact')?.closed,
+        () => !stage.changes.findLast((change) => change.event === 'contact')?.closed,
       );
       await stage.pass(60);
       await stage.freeze(1200);
@@ -300,7 +300,7 @@ it('a reset fails the undocking, although it shows only after the time for that 
     stage.openBodyOrFail.command({ do: 'leave' });
     await stage.until(
       'the contact is open',
-      () => !stage.changes.findLast((change) => change.what === 'contact')?.closed,
+      () => !stage.changes.findLast((change) => change.event === 'contact')?.closed,
     );
     await stage.pass(Math.max(60, UNO.drive.clearMs - 500));
     stage.brownOut();

@@ -13,8 +13,9 @@ import type { HwmonFiles } from '../../../hardware/drivers/hwmon.ts';
 import { GpioIo } from '../../../hardware/gpio/gpio-io.ts';
 import { devicePin } from '../../../hardware/link/pins.ts';
 import { openRobotBody } from '../../../hardware/robot-body.ts';
+import { type WorldCommand } from '../../../sim/emulators/board/commands.ts';
 import { Stage as BoardStage } from '../../../sim/emulators/board/emulator.ts';
-import { applyWorldCommand, type WorldCommand } from '../../../sim/emulators/board/faults.ts';
+import { applyWorldCommand } from '../../../sim/emulators/board/faults.ts';
 import { firmwareHex } from '../../../sim/emulators/board/mcu/firmware.ts';
 import type { Robot } from '../../../sim/emulators/board/physics/robot.ts';
 import type { Change } from '../../../sim/emulators/board/physics/world.ts';
@@ -146,7 +147,7 @@ export class RobotStage {
 
   /** When the motors changed last, on the time of the world. */
   get motorsSinceMs(): number {
-    return this.changes.findLast(({ what }) => what === 'motors')?.atMs ?? 0;
+    return this.changes.findLast(({ event }) => event === 'motors')?.atMs ?? 0;
   }
 
   fault(command: WorldCommand): void {

@@ -7,31 +7,37 @@
 import type { Motor } from './motor.ts';
 import { Pad, type PadOptions } from './pad.ts';
 import { Robot, type RobotOptions } from './robot.ts';
-import type { DockState, Entrance } from './track.ts';
+import type { Entrance } from './track.ts';
 
-/** An observable change in the world. */
+/** An observable change in the world. `board` is the id of a robot or a pad. */
 export type Change =
-  | { readonly what: 'relay'; readonly pad: string; readonly closed: boolean }
-  | { readonly what: 'contact'; readonly id: string; readonly closed: boolean }
+  | { readonly event: 'relay'; readonly board: string; readonly closed: boolean }
+  | { readonly event: 'contact'; readonly board: string; readonly closed: boolean }
   | {
-      readonly what: 'motors';
-      readonly robot: string;
+      readonly event: 'motors';
+      readonly board: string;
+      /** From -100 (full reverse) to 100 (full forward). */
       readonly left: number;
       readonly right: number;
     }
   | {
       /** Charging started or stopped. */
-      readonly what: 'charging';
-      readonly robot: string;
+      readonly event: 'charging';
+      readonly board: string;
       readonly pad: string | null;
       readonly on: boolean;
       readonly percent: number;
     }
-  /** The robot entered a pad's mouth, missed the contacts, or left. */
-  | { readonly what: 'stand'; readonly robot: string; readonly stand: DockState }
+  | {
+      /** The robot entered a pad's mouth, missed the contacts, or left. */
+      readonly event: 'stand';
+      readonly board: string;
+      readonly at: 'outside' | 'pad' | 'beside';
+      readonly pad: string | null;
+    }
   /** The robot pushes against another one that occupies the pad. */
-  | { readonly what: 'bump'; readonly robot: string; readonly pad: string; readonly into: string }
-  | { readonly what: 'empty'; readonly robot: string };
+  | { readonly event: 'bump'; readonly board: string; readonly into: string }
+  | { readonly event: 'empty'; readonly board: string };
 
 interface WorldOptions {
   readonly robots: readonly Omit<RobotOptions, 'enter'>[];
@@ -147,12 +153,12 @@ export class World {
       const { isClosed } = pad.relay;
       if (isClosed !== seen.relay) {
         seen.relay = isClosed;
-        this.onChange({ what: 'relay', pad: pad.id, closed: isClosed }, atMs);
+        this.onChange({ event: 'relay', board: pad.id, closed: isClosed }, atMs);
       }
       const closed = pad.contact.settled(atMs);
       if (closed !== seen.contact) {
         seen.contact = closed;
-        this.onChange({ what: 'contact', id: pad.id, closed }, atMs);
+        this.onChange({ event: 'contact', board: pad.id, closed }, atMs);
       }
     }
     for (const [index, robot] of this.robots.entries()) {
@@ -168,24 +174,25 @@ export class World {
     if (left !== seen.left || right !== seen.right) {
       seen.left = left;
       seen.right = right;
-      this.onChange({ what: 'motors', robot: id, left, right }, atMs);
+      this.onChange({ event: 'motors', board: id, left, right }, atMs);
     }
     const standing = stand.at === 'outside' ? stand.at : `${stand.at} ${stand.pad}`;
     if (standing !== seen.stand) {
       seen.stand = standing;
-      this.onChange({ what: 'stand', robot: id, stand }, atMs);
+      const pad = stand.at === 'outside' ? null : stand.pad;
+      this.onChange({ event: 'stand', board: id, at: stand.at, pad }, atMs);
     }
     const closed = robot.dock.settled(atMs);
     if (closed !== seen.contact) {
       seen.contact = closed;
-      this.onChange({ what: 'contact', id, closed }, atMs);
+      this.onChange({ event: 'contact', board: id, closed }, atMs);
     }
     const charging = robot.isCharging(atMs);
     if (charging !== seen.charging) {
       seen.charging = charging;
       const percent = Math.round(battery.charge * 1000) / 10;
       this.onChange(
-        { what: 'charging', robot: id, pad: track.touches, on: charging, percent },
+        { event: 'charging', board: id, pad: track.touches, on: charging, percent },
         atMs,
       );
     }
@@ -194,7 +201,7 @@ export class World {
       if (track.bumps) this.emitBump(robot);
     }
     const empty = battery.charge === 0;
-    if (empty && !seen.empty) this.onChange({ what: 'empty', robot: id }, atMs);
+    if (empty && !seen.empty) this.onChange({ event: 'empty', board: id }, atMs);
     seen.empty = empty;
   }
 
@@ -202,7 +209,7 @@ export class World {
     this.bumps += 1;
     const pad = robot.aim ?? this.pads[0]?.id ?? '';
     const into = this.standsAt(pad)?.id ?? '';
-    this.onChange({ what: 'bump', robot: robot.id, pad, into }, this.atMs);
+    this.onChange({ event: 'bump', board: robot.id, into }, this.atMs);
   }
 }
 

@@ -6,8 +6,8 @@ import type { Pad } from '../physics/pad.ts';
 import type { World } from '../physics/world.ts';
 import { currentNoise, currentVolts } from '../sensors/analog.ts';
 import { Ina219 } from '../sensors/ina219.ts';
-import { contactLevel, isLit } from './pins.ts';
 import type { Inputs, Outputs, Wiring } from './wiring.ts';
+import { contactLevel, isLit } from './wiring.ts';
 
 interface PadWiringOptions {
   readonly board: PadBoard;

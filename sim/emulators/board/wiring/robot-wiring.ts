@@ -9,8 +9,8 @@ import type { World } from '../physics/world.ts';
 import { currentNoise, currentVolts, dividerNoise, dividerVolts } from '../sensors/analog.ts';
 import { Gauge, type GaugeFault } from '../sensors/gauge.ts';
 import { Ina219 } from '../sensors/ina219.ts';
-import { contactLevel, isLit, motorPower } from './pins.ts';
 import type { Inputs, Outputs, Wiring } from './wiring.ts';
+import { contactLevel, isLit, motorPower } from './wiring.ts';
 
 interface RobotWiringOptions {
   readonly board: RobotBoard;

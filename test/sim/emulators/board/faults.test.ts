@@ -1,7 +1,11 @@
 /** What commands do to the world: each is felt, and each can be taken back. */
 import { describe, expect, test } from 'vitest';
-import { type Names, parseCommand } from '../../../../sim/emulators/board/commands.ts';
-import { applyWorldCommand, type WorldCommand } from '../../../../sim/emulators/board/faults.ts';
+import {
+  type Names,
+  parseCommand,
+  type WorldCommand,
+} from '../../../../sim/emulators/board/commands.ts';
+import { applyWorldCommand } from '../../../../sim/emulators/board/faults.ts';
 import { padBoard, robotBoard, Scene } from './stage.ts';
 
 function sceneOf(robot = 'robot-uno') {

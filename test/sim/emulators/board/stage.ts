@@ -5,7 +5,7 @@ import { shippedBoardFile } from '../../../../firmware/settings/default-boards.t
 import type { PadBoard, RobotBoard } from '../../../../hardware/board/board.ts';
 import { SafeFirmata } from '../../../../hardware/link/safe-firmata.ts';
 import { Stage } from '../../../../sim/emulators/board/emulator.ts';
-import { type BoardEmulatorEvent, eventOfChange } from '../../../../sim/emulators/board/events.ts';
+import { type BoardEmulatorEvent } from '../../../../sim/emulators/board/events.ts';
 import { type FirmwareName, firmwareHex } from '../../../../sim/emulators/board/mcu/firmware.ts';
 import { type EmulatorSetup, makeEmulatorSetup } from '../../../../sim/emulators/board/setup.ts';
 import type { VirtualBoard } from '../../../../sim/emulators/board/virtual-board.ts';
@@ -68,7 +68,7 @@ export class Scene {
       driveMs: options.driveMs ?? 3000,
       seed: 1,
       nowMs: 0,
-      onChange: (change, atMs) => report(eventOfChange(change), atMs),
+      onChange: (change, atMs) => report(change, atMs),
       onEvent: (event) => report(event, this.roster.world.nowMs),
     });
     this.stage = new Stage(this.roster.world, this.roster.boards);

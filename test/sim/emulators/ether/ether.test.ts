@@ -1,5 +1,5 @@
 /** The ether as a whole, in virtual time: who hears what, when, and what goes wrong between. */
-import { describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import { packetBytesOf } from '../../../../sim/emulators/ether/module-air.ts';
 import { Hc12Commander } from '../../../../sim/emulators/ether/modules/hc12.ts';
 import { TransparentModule } from '../../../../sim/emulators/ether/modules/transparent.ts';
@@ -19,11 +19,14 @@ function frames(stage: EtherStage) {
   return stage.events.filter(({ event }) => event === 'frame');
 }
 
+let stage: EtherStage;
+beforeEach(() => {
+  stage = new EtherStage();
+});
+
 describe('a packet', () => {
   test('reaches every other computer once and unchanged', () => {
-    const stage = new EtherStage();
-    stage.write(0, FRAME);
-    stage.run(LONG_MS);
+    stage.send(0, FRAME, LONG_MS);
     expect(stage.read(1)).toEqual(FRAME);
     expect(stage.read(2)).toEqual(FRAME);
     expect(stage.read(0)).toHaveLength(0);
@@ -46,8 +49,7 @@ describe('a packet', () => {
   ] as const)('on %s takes the time that the profile predicts', (_, profile) => {
     const stage = new EtherStage({ profile });
     const startMs = stage.timeline.nowMs;
-    stage.write(0, FRAME);
-    stage.run(LONG_MS);
+    stage.send(0, FRAME, LONG_MS);
     const lastMs = stage.reads.findLast(({ station }) => station === 1)!.atMs - startMs;
     expect(lastMs).toBeCloseTo(endToEndMs(profile, 40), 6);
   });
@@ -56,39 +58,30 @@ describe('a packet', () => {
     ['while the first is still on the UART', 5],
     ['within three bytes after it', 22],
   ])('a second piece %s belongs to the packet', (_, afterMs) => {
-    const stage = new EtherStage();
-    stage.write(0, FRAME.slice(0, 20));
-    stage.run(afterMs);
-    stage.write(0, FRAME.slice(20));
-    stage.run(LONG_MS);
+    stage.send(0, FRAME.slice(0, 20), afterMs);
+    stage.send(0, FRAME.slice(20), LONG_MS);
     expect(frames(stage)).toHaveLength(1);
     expect(stage.read(1)).toEqual(FRAME);
   });
 
   test('ends after a pause of three bytes', () => {
-    const stage = new EtherStage();
     stage.write(0, bytes(10));
     // Ten bytes take 10.42 ms on the UART, three more 3.13 ms.
     stage.run(10.5 + 3.2);
-    stage.write(0, bytes(10, 100));
-    stage.run(LONG_MS);
+    stage.send(0, bytes(10, 100), LONG_MS);
     expect(frames(stage).map((event) => 'bytes' in event && event.bytes)).toEqual([10, 10]);
     expect(stage.read(1)).toEqual(Uint8Array.from([...bytes(10), ...bytes(10, 100)]));
   });
 
   test('ends at the size limit', () => {
-    const stage = new EtherStage();
     const limit = packetBytesOf(hc12);
-    stage.write(0, bytes(limit + 10));
-    stage.run(LONG_MS);
+    stage.send(0, bytes(limit + 10), LONG_MS);
     expect(frames(stage).map((event) => 'bytes' in event && event.bytes)).toEqual([limit, 10]);
     expect(stage.read(2)).toEqual(bytes(limit + 10));
   });
 
   test('loses the bytes that overflow the UART buffer', () => {
-    const stage = new EtherStage();
-    stage.write(0, bytes(20_000));
-    stage.run(60_000);
+    stage.send(0, bytes(20_000), 60_000);
     const { overrunBytes, unsent } = stage.ether.statistics();
     expect(overrunBytes).toBe(20_000 - 16_384);
     expect(unsent).toEqual({});
@@ -98,11 +91,8 @@ describe('a packet', () => {
 
 describe('channel faults', () => {
   test('two simultaneous packets collide, and neither is received', () => {
-    const stage = new EtherStage();
-    stage.write(0, FRAME);
-    stage.run(1);
-    stage.write(1, FRAME);
-    stage.run(LONG_MS);
+    stage.send(0, FRAME, 1);
+    stage.send(1, FRAME, LONG_MS);
     expect(stage.read(2)).toHaveLength(0);
     expect(stage.ether.statistics()).toMatchObject({ frames: 2, collisions: 2, heard: 0 });
     expect(stage.ether.statistics().lost).toEqual({ collision: 2, deaf: 2 });
@@ -110,20 +100,16 @@ describe('channel faults', () => {
 
   test('a station that listens before sending avoids the collision', () => {
     const stage = new EtherStage({ profile: sik });
-    stage.write(0, FRAME);
-    stage.run(1);
-    stage.write(1, FRAME);
-    stage.run(LONG_MS);
+    stage.send(0, FRAME, 1);
+    stage.send(1, FRAME, LONG_MS);
     expect(stage.read(2)).toHaveLength(2 * FRAME.length);
     expect(stage.ether.statistics()).toMatchObject({ frames: 2, collisions: 0 });
   });
 
   test('loss drops whole copies independently', () => {
-    const stage = new EtherStage();
     stage.ether.setImpairments({ loss: 0.5 });
     for (let sent = 0; sent < 100; sent += 1) {
-      stage.write(0, FRAME);
-      stage.run(200);
+      stage.send(0, FRAME, 200);
     }
     const [one, other] = [stage.read(1).length / 43, stage.read(2).length / 43];
     for (const heard of [one, other]) {
@@ -134,8 +120,7 @@ describe('channel faults', () => {
     expect(stage.ether.statistics().lost.struck).toBe(200 - one - other);
     stage.ether.setImpairments({ loss: 0 });
     stage.reads.length = 0;
-    stage.write(0, FRAME);
-    stage.run(LONG_MS);
+    stage.send(0, FRAME, LONG_MS);
     expect(stage.read(1)).toEqual(FRAME);
   });
 
@@ -144,8 +129,7 @@ describe('channel faults', () => {
       const stage = new EtherStage({ seed });
       stage.ether.setImpairments({ loss: 0.5 });
       for (let sent = 0; sent < 40; sent += 1) {
-        stage.write(0, bytes(5, sent));
-        stage.run(100);
+        stage.send(0, bytes(5, sent), 100);
       }
       return stage.read(1).join();
     };
@@ -157,28 +141,23 @@ describe('channel faults', () => {
     ['flips', { flips: 1 }, 43],
     ['cuts', { cuts: 1 }, null],
   ] as const)('%s reach the computer as damaged bytes', (_, impairments, length) => {
-    const stage = new EtherStage();
     stage.ether.setImpairments(impairments);
-    stage.write(0, FRAME);
-    stage.run(LONG_MS);
+    stage.send(0, FRAME, LONG_MS);
     expect(stage.read(1)).not.toEqual(FRAME);
     if (length === null) expect(stage.read(1).length).toBeLessThan(43);
     else expect(stage.read(1)).toHaveLength(length);
   });
 
   test('cut links carry nothing, both ways, until they are healed', () => {
-    const stage = new EtherStage();
     stage.ether.cut(0, 1);
     for (const from of [0, 1]) {
-      stage.write(from, FRAME);
-      stage.run(LONG_MS);
+      stage.send(from, FRAME, LONG_MS);
     }
     expect(stage.read(0)).toHaveLength(0);
     expect(stage.read(1)).toHaveLength(0);
     expect(stage.read(2)).toHaveLength(2 * 43);
     stage.ether.heal();
-    stage.write(0, FRAME);
-    stage.run(LONG_MS);
+    stage.send(0, FRAME, LONG_MS);
     expect(stage.read(1)).toEqual(FRAME);
   });
 
@@ -187,8 +166,7 @@ describe('channel faults', () => {
       profile: { ...hc12, dutyCycle: { share: 0.1, windowMs: 1000 } },
     });
     for (let sent = 0; sent < 6; sent += 1) {
-      stage.write(0, FRAME);
-      stage.run(150);
+      stage.send(0, FRAME, 150);
     }
     expect(stage.ether.statistics().unsent['duty-cycle']).toBeGreaterThan(0);
     expect(stage.events).toContainEqual({ event: 'unsent', from: 0, reason: 'duty-cycle' });
@@ -205,14 +183,12 @@ describe('the jammer', () => {
     const stage = new EtherStage({ profile });
     stage.ether.jam(3000);
     for (let sent = 0; sent < 40; sent += 1) {
-      stage.write(sent % 2, bytes(4, sent));
-      stage.run(70);
+      stage.send(sent % 2, bytes(4, sent), 70);
     }
     expect(stage.ether.statistics().heard).toBe(0);
     stage.run(60_000);
     stage.reads.length = 0;
-    stage.write(0, FRAME);
-    stage.run(5000);
+    stage.send(0, FRAME, 5000);
     expect(stage.read(1)).toEqual(FRAME);
     expect(stage.events.filter(({ event }) => event === 'jam')).toEqual([
       { event: 'jam', on: true },
@@ -221,16 +197,13 @@ describe('the jammer', () => {
   });
 
   test('destroys a packet that is already on the air', () => {
-    const stage = new EtherStage();
-    stage.write(0, FRAME);
-    stage.run(60);
+    stage.send(0, FRAME, 60);
     stage.ether.jam(100);
     stage.run(LONG_MS);
     expect(stage.ether.statistics()).toMatchObject({ frames: 1, heard: 0, collisions: 1 });
   });
 
   test('makes receivers without a checksum output garbage', () => {
-    const stage = new EtherStage();
     stage.ether.jam(1000);
     stage.run(1500);
     expect(stage.read(0).length).toBeGreaterThan(5);
@@ -242,19 +215,16 @@ describe('the jammer', () => {
   });
 
   test('replaces a running jam with a new one', () => {
-    const stage = new EtherStage();
     stage.ether.jam(200);
     stage.run(100);
     stage.ether.jam(10_000);
     stage.run(5000);
-    stage.write(0, FRAME);
-    stage.run(LONG_MS);
+    stage.send(0, FRAME, LONG_MS);
     expect(stage.ether.statistics().heard).toBe(0);
     expect(stage.events.filter((event) => event.event === 'jam' && !event.on)).toEqual([]);
   });
 
   test('is excluded from the statistics', () => {
-    const stage = new EtherStage();
     stage.ether.jam(1000);
     stage.run(3000);
     expect(stage.ether.statistics()).toMatchObject({ frames: 0, airMs: 0, lost: {} });
@@ -263,17 +233,14 @@ describe('the jammer', () => {
 
 describe('unplugging', () => {
   test('stops a station from receiving and sending', () => {
-    const stage = new EtherStage();
     stage.ether.unplug(1);
     stage.write(0, FRAME);
-    stage.write(1, FRAME);
-    stage.run(LONG_MS);
+    stage.send(1, FRAME, LONG_MS);
     expect(stage.read(1)).toHaveLength(0);
     expect(stage.read(2)).toEqual(FRAME);
     stage.ether.plug(1);
     stage.reads.length = 0;
-    stage.write(1, FRAME);
-    stage.run(LONG_MS);
+    stage.send(1, FRAME, LONG_MS);
     expect(stage.read(0)).toEqual(FRAME);
   });
 
@@ -281,35 +248,27 @@ describe('unplugging', () => {
     ['on the UART', 20],
     ['on the air', 60],
   ])('loses a packet that is %s', (_, afterMs) => {
-    const stage = new EtherStage();
-    stage.write(0, FRAME);
-    stage.run(afterMs);
+    stage.send(0, FRAME, afterMs);
     stage.ether.unplug(0);
     stage.ether.plug(0);
     stage.run(LONG_MS);
     expect(stage.reads).toEqual([]);
-    stage.write(0, FRAME);
-    stage.run(LONG_MS);
+    stage.send(0, FRAME, LONG_MS);
     expect(stage.read(1)).toEqual(FRAME);
   });
 
   test('discards an incomplete packet', () => {
-    const stage = new EtherStage();
-    stage.write(0, bytes(10));
-    stage.run(11);
+    stage.send(0, bytes(10), 11);
     stage.ether.unplug(0);
     stage.run(LONG_MS);
     expect(stage.ether.statistics()).toMatchObject({ frames: 0, unsent: {} });
     stage.ether.plug(0);
-    stage.write(0, FRAME);
-    stage.run(LONG_MS);
+    stage.send(0, FRAME, LONG_MS);
     expect(stage.read(1)).toEqual(FRAME);
   });
 
   test('discards a packet that is being received', () => {
-    const stage = new EtherStage();
-    stage.write(0, FRAME);
-    stage.run(100);
+    stage.send(0, FRAME, 100);
     stage.ether.unplug(1);
     stage.ether.plug(1);
     stage.run(LONG_MS);
@@ -318,7 +277,6 @@ describe('unplugging', () => {
   });
 
   test('throws for an unknown station', () => {
-    const stage = new EtherStage();
     expect(() => stage.ether.plug(3)).toThrow('unknown station 3');
     expect(() => stage.ether.cut(0, 3)).toThrow('unknown station 3');
   });
@@ -326,27 +284,22 @@ describe('unplugging', () => {
 
 describe('the baud rate of a port', () => {
   test.each([4800, 19_200, 57_600, 115_200])('garbles all data at %d instead of 9600', (baud) => {
-    const stage = new EtherStage();
     stage.ether.setHostBaud(0, baud);
-    stage.write(0, FRAME);
-    stage.run(LONG_MS);
+    stage.send(0, FRAME, LONG_MS);
     expect(Buffer.from(stage.read(1)).includes(Buffer.from(FRAME))).toBe(false);
     stage.reads.length = 0;
-    stage.write(1, FRAME);
-    stage.run(LONG_MS);
+    stage.send(1, FRAME, LONG_MS);
     expect(Buffer.from(stage.read(0)).includes(Buffer.from(FRAME))).toBe(false);
     expect(stage.read(2)).toEqual(FRAME);
   });
 
   test('restores communication when it is corrected', () => {
-    const stage = new EtherStage();
     expect(stage.ether.hasRightBaud(0)).toBe(true);
     stage.ether.setHostBaud(0, 115_200);
     expect(stage.ether.hasRightBaud(0)).toBe(false);
     stage.ether.setHostBaud(0, 9600);
     expect(stage.ether.hasRightBaud(0)).toBe(true);
-    stage.write(0, FRAME);
-    stage.run(LONG_MS);
+    stage.send(0, FRAME, LONG_MS);
     expect(stage.read(1)).toEqual(FRAME);
   });
 });
@@ -363,23 +316,19 @@ test('modules on other channels neither hear nor disturb each other', () => {
   });
   for (const station of [2, 3]) {
     commanders[station]!.set(true);
-    stage.write(station, 'AT+C021');
-    stage.run(100);
+    stage.send(station, 'AT+C021', 100);
     expect(stage.readText(station)).toBe('OK+C021\r\n');
     commanders[station]!.set(false);
   }
   stage.reads.length = 0;
   stage.write(0, bytes(40, 1));
-  stage.write(2, bytes(40, 2));
-  stage.run(LONG_MS);
+  stage.send(2, bytes(40, 2), LONG_MS);
   expect(stage.read(1)).toEqual(bytes(40, 1));
   expect(stage.read(3)).toEqual(bytes(40, 2));
 });
 
 test('statistics add up', () => {
-  const stage = new EtherStage();
-  stage.write(0, FRAME);
-  stage.run(900);
+  stage.send(0, FRAME, 900);
   expect(stage.ether.statistics()).toEqual({
     elapsedMs: 1000,
     frames: 1,

@@ -63,6 +63,12 @@ export class EtherStage {
     this.timeline.run(this.timeline.nowMs + forMs);
   }
 
+  /** Writes, and lets time pass. */
+  send(station: number, bytes: Uint8Array | string, forMs: number): void {
+    this.write(station, bytes);
+    this.run(forMs);
+  }
+
   /** All that a computer has read. */
   read(station: number): Uint8Array {
     return joined(this.reads.filter((read) => read.station === station).map(({ bytes }) => bytes));

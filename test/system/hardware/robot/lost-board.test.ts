@@ -87,7 +87,7 @@ describe('the dead-man of the firmware', () => {
     withRobot({ ...ROOST, driveMs: 8000, speed: 1 }, async (stage) => {
       await stage.dock();
       expect(stage.reports.every(({ fault }) => fault === null)).toBe(true);
-      expect(stage.changes.filter(({ what }) => what === 'motors').length).toBeLessThanOrEqual(4);
+      expect(stage.changes.filter(({ event }) => event === 'motors').length).toBeLessThanOrEqual(4);
     }));
 
   it('stops the motors when the process freezes, which is a fault afterwards', () =>

@@ -42,10 +42,10 @@ function worldOf(
   return { world, told: reported, robot, pad, drive, relay, r1: robot('r1'), p1: pad('p1') };
 }
 
-const of = <What extends Change['what']>(reported: readonly Reported[], what: What) =>
-  reported.filter(({ change }) => change.what === what) as {
+const of = <What extends Change['event']>(reported: readonly Reported[], what: What) =>
+  reported.filter(({ change }) => change.event === what) as {
     atMs: number;
-    change: Extract<Change, { what: What }>;
+    change: Change & { event: What };
   }[];
 
 describe('docking', () => {
@@ -55,9 +55,9 @@ describe('docking', () => {
     world.advance(10_000);
     expect(r1.track.touches).toBe('p1');
     const [stand] = of(reported, 'stand');
-    expect(stand!.change.stand).toEqual({ at: 'pad', pad: 'p1' });
+    expect(stand!.change).toMatchObject({ at: 'pad', pad: 'p1' });
     const contacts = of(reported, 'contact');
-    expect(contacts.map(({ change }) => [change.id, change.closed])).toEqual([
+    expect(contacts.map(({ change }) => [change.board, change.closed])).toEqual([
       ['p1', true],
       ['r1', true],
     ]);
@@ -83,7 +83,7 @@ describe('docking', () => {
     r1.misses = 1;
     drive(r1, POWER);
     world.advance(5000);
-    expect(of(reported, 'stand')[0]!.change.stand).toEqual({ at: 'beside', pad: 'p1' });
+    expect(of(reported, 'stand')[0]!.change).toMatchObject({ at: 'beside', pad: 'p1' });
     expect(p1.contact.settled(world.nowMs)).toBe(false);
     expect(of(reported, 'contact')).toEqual([]);
     drive(r1, -POWER);
@@ -101,7 +101,7 @@ describe('docking', () => {
     drive(robot('r2'), POWER);
     world.advance(10_000);
     expect(of(reported, 'bump').map(({ change }) => change)).toEqual([
-      { what: 'bump', robot: 'r2', pad: 'p1', into: 'r1' },
+      { event: 'bump', board: 'r2', into: 'r1' },
     ]);
     expect(world.bumps).toBe(1);
     expect(robot('r2').track.touches).toBe(null);
@@ -300,7 +300,7 @@ describe('defects', () => {
     const { world, told: reported, r1, p1, relay } = worldOf();
     p1.contact.break('closed', 0);
     world.settle();
-    expect(of(reported, 'contact').map(({ change }) => change.id)).toEqual(['p1']);
+    expect(of(reported, 'contact').map(({ change }) => change.board)).toEqual(['p1']);
     p1.contact.break('open', 0);
     r1.track.put('p1');
     relay('p1', true);

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { MotorBoard } from '../../../../../hardware/board/board.ts';
 import { applyWorldCommand } from '../../../../../sim/emulators/board/faults.ts';
 import { firmwareHex } from '../../../../../sim/emulators/board/mcu/firmware.ts';
-import { contactLevel, motorPower } from '../../../../../sim/emulators/board/wiring/pins.ts';
+import { contactLevel, motorPower } from '../../../../../sim/emulators/board/wiring/wiring.ts';
 import type { Firmata } from '../../../../sim/emulators/board/mcu/stage.ts';
 import { padBoard, robotBoard, Scene } from '../../../../sim/emulators/board/stage.ts';
 
