@@ -10,18 +10,14 @@ import type { Timeline } from '../../src/radio/timeline.ts';
 import { Channel } from './channel.ts';
 import { CopyDelivery } from './copies.ts';
 import type { DecisionSource } from './decisions.ts';
+import { type AirPorts } from './decisions.ts';
 import { CALM, type Impairments } from './impairments.ts';
 import { LINK, Links } from './links.ts';
 import { Stalls } from './stalls.ts';
 import type { AirListener, Sending, Transmission } from './transmission.ts';
 
-interface AirOptions {
+interface AirOptions extends AirPorts {
   readonly profile: RadioProfile;
-  /** Number of stations, which are numbered from 0. */
-  readonly stations: number;
-  readonly timeline: Timeline;
-  readonly decisions: DecisionSource;
-  readonly listener: AirListener;
   readonly impairments?: Partial<Impairments>;
 }
 

@@ -6,20 +6,15 @@
 import { uartMs } from '../../src/radio/airtime.ts';
 import { DutyCycle } from '../../src/radio/duty-cycle.ts';
 import { frameUartMs, type SharedProfile } from '../../src/radio/profile.ts';
-import type { Timeline } from '../../src/radio/timeline.ts';
 import type { CopyDelivery } from './copies.ts';
-import type { DecisionSource } from './decisions.ts';
+import { type AirPorts } from './decisions.ts';
 import { type Links, milliwatts } from './links.ts';
 import { type Flight, MARK, MARK_REASONS, Reception } from './reception.ts';
-import type { AirListener, Sending, Transmission, UnsentReason } from './transmission.ts';
+import type { Sending, Transmission, UnsentReason } from './transmission.ts';
 import { type ChannelPort, Transmitter } from './transmitter.ts';
 
-interface ChannelOptions {
+interface ChannelOptions extends AirPorts {
   readonly profile: SharedProfile;
-  readonly stations: number;
-  readonly timeline: Timeline;
-  readonly decisions: DecisionSource;
-  readonly listener: AirListener;
   readonly links: Links;
   readonly copies: CopyDelivery;
 }

@@ -2,15 +2,12 @@
 
 import type { Timeline } from '../../src/radio/timeline.ts';
 import type { DecisionSource, FrameFault } from './decisions.ts';
+import { type AirPorts } from './decisions.ts';
 import type { Burst } from './impairments.ts';
 import { type Impairments, isCalm } from './impairments.ts';
 import type { AirListener, Transmission } from './transmission.ts';
 
-interface CopyDeliveryOptions {
-  readonly stations: number;
-  readonly timeline: Timeline;
-  readonly decisions: DecisionSource;
-  readonly listener: AirListener;
+interface CopyDeliveryOptions extends AirPorts {
   readonly impairments: Impairments;
 }
 

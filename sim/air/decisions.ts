@@ -2,7 +2,10 @@
  * The source of the air's random decisions. Every decision is requested by name, so that the
  * implementation can draw it from a seed, log it, and follow the log in a later run.
  */
+
+import type { Timeline } from '../../src/radio/timeline.ts';
 import type { Transmission } from './transmission.ts';
+import { type AirListener } from './transmission.ts';
 
 /** A fault that may hit one copy of a frame at one receiver. */
 export type FrameFault = 'lose' | 'double' | 'delay' | 'flip' | 'cut' | 'merge';
@@ -24,4 +27,13 @@ export interface DecisionSource {
   fraction(purpose: string, transmission: Transmission, to: number): number;
   /** The independent decisions of another link, by its index. Defaults to the same source. */
   forLink?(index: number): DecisionSource;
+}
+
+/** What the air and its parts are built from. */
+export interface AirPorts {
+  /** Number of stations, which are numbered from 0. */
+  readonly stations: number;
+  readonly timeline: Timeline;
+  readonly decisions: DecisionSource;
+  readonly listener: AirListener;
 }

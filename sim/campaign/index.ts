@@ -19,7 +19,6 @@ export {
   outcomeWarning,
   verdictText,
 } from './outcomes.ts';
-export { type Shard, seedsOf } from './shard.ts';
 export { shrink } from './shrink.ts';
 export {
   emptySummary,
@@ -27,7 +26,9 @@ export {
   missedStates,
   missedTransitions,
   type SeedFailure,
+  type Shard,
   type Summary,
+  seedsOf,
   summaryOf,
 } from './summary.ts';
 export { RecoveryCounter, type UncheckedGuarantee, uncheckedIn } from './unchecked.ts';

@@ -20,15 +20,6 @@ interface RobotLedger {
   dockings: number;
 }
 
-/** The totals of all robots that have jobs. */
-export interface JobFigures {
-  readonly done: number;
-  /** Jobs during which the robot was told to wait, dock or stop. */
-  readonly interrupted: number;
-  /** In percent: each robot's level at each start of its shift. */
-  readonly shiftStartLevels: readonly number[];
-}
-
 export class FleetLedger implements Observer {
   /** Batteries that ran empty away from a pad. */
   ranEmpty = 0;
@@ -106,17 +97,6 @@ export class FleetLedger implements Observer {
       );
       return { ...this.robots.get(host)!, longestWaitMs };
     });
-  }
-
-  /** Null if no robot has jobs. */
-  jobFigures(): JobFigures | null {
-    const programs = this.swarm.robots.flatMap((host) => robotBodyOf(host)?.jobs ?? []);
-    if (programs.length === 0) return null;
-    return {
-      done: programs.reduce((sum, { done }) => sum + done, 0),
-      interrupted: programs.reduce((sum, { interrupted }) => sum + interrupted, 0),
-      shiftStartLevels: programs.flatMap(({ shiftStartLevels }) => shiftStartLevels),
-    };
   }
 
   /** Work time by robot. Call it only at the end of a run, because it advances the bodies. */

@@ -4,10 +4,8 @@
  */
 
 import { TRANSITIONS } from '../../src/roles/index.ts';
-import { SOMETIMES, type SometimesCounts, type SometimesName } from '../checks/sometimes.ts';
-import { type RunResult, sumByKey, sumCounts } from '../run/run.ts';
-import { EXCEPTIONS, type ExceptionCounts } from '../world/exceptions.ts';
-import { NO_WEAR, type Wear, worstWear } from '../world/wear.ts';
+import { SOMETIMES, type SometimesName } from '../checks/sometimes.ts';
+import { combineCounts, type RunCounts, type RunResult } from '../run/run.ts';
 import { type FleetFigures, fleetWorkShare, mergeFleets, NO_FLEET } from './fleet.ts';
 import { mergeOutcomes, NO_OUTCOMES, type OutcomeFigures, outcomeFigures } from './outcomes.ts';
 import { mergeUnchecked, type UncheckedGuarantee } from './unchecked.ts';
@@ -23,7 +21,7 @@ export interface SeedFailure {
   readonly command: string;
 }
 
-export interface Summary extends OutcomeFigures, FleetFigures {
+export interface Summary extends OutcomeFigures, RunCounts, FleetFigures {
   readonly schemaVersion: 1;
   readonly commit: string | null;
   /** How many runs there were. */
@@ -31,26 +29,10 @@ export interface Summary extends OutcomeFigures, FleetFigures {
   /** The share of their time that all robots together worked, 0 to 1. */
   readonly workShare: number | null;
   readonly failures: readonly SeedFailure[];
-  /** How often a check let a run continue, by the name of the exception. */
-  readonly exceptions: ExceptionCounts;
-  /** The same counts without the retries within one situation. Older releases lack them. */
-  readonly situations?: ExceptionCounts;
-  readonly entries: number;
-  /** By kind. */
-  readonly frames: Readonly<Record<string, number>>;
-  /** Frames spent on entries: no beats, renewals, elections or joining. */
-  readonly entryFrames: number;
   /** Null without entries. */
   readonly framesPerEntry: number | null;
-  readonly disk: Wear;
-  readonly deliveries: number;
   readonly cpuSeconds: number;
   readonly simulatedSeconds: number;
-  readonly sometimes: SometimesCounts;
-  /** How often robots changed their state, for example by `waiting>approaching`. */
-  readonly transitions: Readonly<Record<string, number>>;
-  readonly worstResumptionMs: number;
-  readonly worstOvertaking: number;
   /** Null unless there is exactly one run. */
   readonly traceHash: string | null;
   /** Guarantees that some runs could not have violated. */
@@ -66,20 +48,9 @@ export function emptySummary(commit: string | null): Summary {
     ...NO_OUTCOMES,
     workShare: null,
     failures: [],
-    exceptions: sumCounts(EXCEPTIONS, []),
-    situations: sumCounts(EXCEPTIONS, []),
-    entries: 0,
-    frames: {},
-    entryFrames: 0,
-    framesPerEntry: null,
-    disk: NO_WEAR,
-    deliveries: 0,
+    ...countsOf([]),
     cpuSeconds: 0,
     simulatedSeconds: 0,
-    sometimes: sumCounts(SOMETIMES, []),
-    transitions: {},
-    worstResumptionMs: 0,
-    worstOvertaking: 0,
     traceHash: null,
     ...NO_FLEET,
     notChecked: [],
@@ -98,9 +69,8 @@ export function summaryOf(
     readonly notChecked: readonly UncheckedGuarantee[];
   },
 ): Summary {
-  const { failure, simulatedMs, entries, entryFrames, ...figures } = result;
+  const { failure, simulatedMs, traceHash } = result;
   const { seed, commit, command, cpuSeconds, fleet, notChecked } = about;
-  const { frames, deliveries, sometimes, worstResumptionMs, worstOvertaking, traceHash } = figures;
   return {
     schemaVersion: 1,
     commit,
@@ -110,20 +80,9 @@ export function summaryOf(
     failures: failure
       ? [{ seed, promise: failure.promise, at: failure.atMs, what: failure.what, command }]
       : [],
-    exceptions: result.exceptions,
-    situations: result.situations,
-    entries,
-    frames,
-    entryFrames,
-    framesPerEntry: entries === 0 ? null : entryFrames / entries,
-    disk: result.disk,
-    deliveries,
+    ...countsOf([result]),
     cpuSeconds,
     simulatedSeconds: simulatedMs / 1000,
-    sometimes,
-    transitions: figures.transitions,
-    worstResumptionMs,
-    worstOvertaking,
     traceHash,
     ...fleet,
     notChecked,
@@ -134,8 +93,6 @@ export function summaryOf(
 export function mergeSummaries(one: Summary, other: Summary): Summary {
   if (one.seeds === 0) return other;
   if (other.seeds === 0) return one;
-  const entries = one.entries + other.entries;
-  const entryFrames = one.entryFrames + other.entryFrames;
   const fleet = mergeFleets(one, other);
   return {
     schemaVersion: 1,
@@ -144,27 +101,19 @@ export function mergeSummaries(one: Summary, other: Summary): Summary {
     ...mergeOutcomes(one, other),
     workShare: fleetWorkShare(fleet),
     failures: [...one.failures, ...other.failures].sort((a, b) => a.seed - b.seed),
-    exceptions: sumCounts(EXCEPTIONS, [one.exceptions, other.exceptions]),
-    situations: sumCounts(
-      EXCEPTIONS,
-      [one, other].map((part) => part.situations ?? part.exceptions),
-    ),
-    entries,
-    frames: sumByKey([one.frames, other.frames]),
-    entryFrames,
-    framesPerEntry: entries === 0 ? null : entryFrames / entries,
-    disk: worstWear([one.disk, other.disk]),
-    deliveries: one.deliveries + other.deliveries,
+    ...countsOf([one, other]),
     cpuSeconds: one.cpuSeconds + other.cpuSeconds,
     simulatedSeconds: one.simulatedSeconds + other.simulatedSeconds,
-    sometimes: sumCounts(SOMETIMES, [one.sometimes, other.sometimes]),
-    transitions: sumByKey([one.transitions, other.transitions]),
-    worstResumptionMs: Math.max(one.worstResumptionMs, other.worstResumptionMs),
-    worstOvertaking: Math.max(one.worstOvertaking, other.worstOvertaking),
     traceHash: null,
     ...fleet,
     notChecked: mergeUnchecked(one.notChecked, other.notChecked),
   };
+}
+
+function countsOf(parts: readonly RunCounts[]): Pick<Summary, keyof RunCounts | 'framesPerEntry'> {
+  const counts = combineCounts(parts);
+  const { entries, entryFrames } = counts;
+  return { ...counts, framesPerEntry: entries === 0 ? null : entryFrames / entries };
 }
 
 /** The legal transitions between a robot's states that no run has taken. */
@@ -177,4 +126,18 @@ export function missedTransitions({ transitions }: Summary): string[] {
 /** The rare states that no run has visited. */
 export function missedStates({ sometimes }: Summary): SometimesName[] {
   return (Object.keys(SOMETIMES) as SometimesName[]).filter((name) => sometimes[name] === 0);
+}
+
+/** Splits a seed range into shards. Each takes every n-th seed, so all take about as long. */
+export interface Shard {
+  /** 1 .. count. */
+  readonly index: number;
+  readonly count: number;
+}
+
+/** The seeds of one shard, in order. Together the shards run every seed once. */
+export function seedsOf(from: number, to: number, { index, count }: Shard): number[] {
+  const seeds: number[] = [];
+  for (let seed = from + index - 1; seed <= to; seed += count) seeds.push(seed);
+  return seeds;
 }

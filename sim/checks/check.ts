@@ -13,3 +13,21 @@ export interface Check extends Observer {
 export function formatFence(fence: Fence): string {
   return `(${fence.epoch},${fence.counter})`;
 }
+
+const KEPT = 4096;
+
+/** A map of the newest keys only: enough to detect repetitions, with bounded memory. */
+export class RecentMap<T> {
+  private readonly seen = new Map<number, T>();
+
+  get(key: number): T | undefined {
+    return this.seen.get(key);
+  }
+
+  set(key: number, value: T): void {
+    this.seen.set(key, value);
+    if (this.seen.size <= KEPT) return;
+    const [oldest] = this.seen.keys();
+    this.seen.delete(oldest!);
+  }
+}

@@ -12,7 +12,7 @@ import type { Frame } from '../../src/wire/frame.ts';
 import type { Host } from '../world/host.ts';
 import type { Swarm } from '../world/swarm.ts';
 import type { Check } from './check.ts';
-import { RecentMap } from './recent.ts';
+import { RecentMap } from './check.ts';
 import { isKept, type Notice, noticeAt } from './stays.ts';
 
 /** Messages that commit a robot to what is on its disk. */

@@ -17,8 +17,7 @@ import {
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import type { Host } from '../world/host.ts';
 import type { Swarm } from '../world/swarm.ts';
-import { type Check, formatFence } from './check.ts';
-import { RecentMap } from './recent.ts';
+import { type Check, formatFence, RecentMap } from './check.ts';
 
 /** More counters than an epoch ever has. */
 const COUNTERS = 2 ** 32;

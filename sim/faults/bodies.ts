@@ -3,7 +3,7 @@
 import { padOf, robotsAccept } from '../../src/protocol/index.ts';
 import type { AIR_EVENTS } from './air.ts';
 import { type FaultContext, inject, randomBeats } from './context.ts';
-import { controller, lasting, robot } from './fields.ts';
+import { controller, lasting, robot, robotMember } from './fields.ts';
 import { type EventOf, event, type FaultTable } from './kind.ts';
 import type { PROCESS_EVENTS } from './processes.ts';
 
@@ -20,10 +20,7 @@ export const BODY_EVENTS = {
       }),
   }),
   'lose-gauge': event({
-    target: {
-      ...robot('The battery sensor of this robot stops responding.'),
-      property: 'member' as const,
-    },
+    target: robotMember('The battery sensor of this robot stops responding.'),
     fields: { for: lasting },
     describe: (it) => `the battery sensor of ${it.member} stops responding`,
     validate: (it, scriptState) => scriptState.begin(it, 'without a working battery sensor'),

@@ -28,11 +28,7 @@ export function injectLater<Injected>(
   afterMs: number,
   event: NoInfer<Untimed<Injected>>,
 ): void {
-  const { effects } = context;
-  const { heals } = effects;
-  effects.swarm.schedule.after(afterMs, () => {
-    if (heals === effects.heals) inject(context, event);
-  });
+  context.effects.later(afterMs, () => inject(context, event));
 }
 
 export function randomHost({ effects, random }: FaultContext): Host {

@@ -24,7 +24,7 @@ export interface EffectsOptions {
   readonly clearAir: Readonly<Impairments>;
 }
 
-interface Lasting {
+export interface Lasting {
   readonly member: string;
   readonly forMs: number | null;
 }
@@ -113,6 +113,18 @@ export class FaultEffects {
   applyToMember({ member, forMs }: Lasting, begin: (host: Host) => () => unknown): void {
     const host = this.host(member);
     if (host) this.endAfter(begin(host), forMs);
+  }
+
+  /** An operator suspends a robot, and resumes it after `forMs` or at a heal. */
+  suspend(it: { robot: string; forMs: number | null }, verb: 'hold' | 'park' | 'disable'): void {
+    const host = this.host(it.robot);
+    if (host) this.endAfter(this.operator.suspend(host, verb), it.forMs);
+  }
+
+  /** Acts after a delay, unless a heal comes first. */
+  later(afterMs: number, act: () => unknown): void {
+    const { heals } = this;
+    this.swarm.schedule.after(afterMs, () => heals === this.heals && act());
   }
 
   endAfter(undo: () => unknown, forMs: number | null): void {

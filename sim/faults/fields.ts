@@ -134,11 +134,15 @@ const itself = (id: string): readonly string[] => [id];
 const MEMBER = /^[rpw][1-9]\d?$/;
 const MEMBERS =
   'use the ID of a robot (r1, r2, ...), a pad (p1, p2, ...) or a corridor (w1, w2, ...)';
+const ROBOT = /^r[1-9]\d?$/;
+const ROBOTS = 'use a robot ID, for example r1';
 const PAD = /^p[1-9]\d?$/;
 const PADS = 'use a pad ID, for example p1';
 
 export const member = text('member', MEMBER, MEMBERS, 'r2', itself);
-export const robot = text('robot', /^r[1-9]\d?$/, 'use a robot ID, for example r1', 'r2', itself);
+export const robot = text('robot', ROBOT, ROBOTS, 'r2', itself);
+/** A robot, for events that treat it like any member. */
+export const robotMember = text('member', ROBOT, ROBOTS, 'r2', itself);
 /** A pad that has a controller. */
 export const controller = text('member', PAD, PADS, 'p1', itself);
 

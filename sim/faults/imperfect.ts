@@ -16,34 +16,16 @@ import {
   randomBodyMinutes,
   randomPad,
 } from './context.ts';
-import type { FaultEffects } from './effects.ts';
-import {
-  choice,
-  count,
-  delay,
-  flag,
-  lasting,
-  level,
-  optional,
-  pad,
-  points,
-  robot,
-  span,
-} from './fields.ts';
+import type { FaultEffects, Lasting } from './effects.ts';
+import { choice, count, delay, flag, lasting, level, optional, pad, points, robotMember, span } from './fields.ts';
 import { type EventOf, event, type FaultTable } from './kind.ts';
 import type { SITE_EVENTS } from './site.ts';
 
-const target = (help: string) => ({ ...robot(help), property: 'member' as const });
 const onPad = {
   pad: pad('The pad that the robot ends up on.'),
   named: flag('named', 'Whether the robot reports which pad it is on. Default: false.'),
 };
 const after = optional(delay('The time from docking until the current stops. Default: 0s.'), 0);
-
-interface Lasting {
-  readonly member: string;
-  readonly forMs: number | null;
-}
 
 /** Gives a robot defects until their time is up, or until a heal. */
 function impair(
@@ -64,7 +46,7 @@ function impair(
 
 export const IMPERFECT_EVENTS = {
   stick: event({
-    target: target('This robot gets stuck on its way to a pad, but can turn back.'),
+    target: robotMember('This robot gets stuck on its way to a pad, but can turn back.'),
     fields: {
       both: flag('both', 'Whether the robot is also unable to turn back or leave. Default: false.'),
       for: lasting,
@@ -75,48 +57,50 @@ export const IMPERFECT_EVENTS = {
     apply: (it, effects) => impair(effects, it, { stuck: it.both ? 'both' : 'in' }),
   }),
   jam: event({
-    target: target('This robot cannot move at all, wherever it is, and reports no fault.'),
+    target: robotMember('This robot cannot move at all, wherever it is, and reports no fault.'),
     fields: { for: lasting },
     describe: (it) => `${it.member} is jammed`,
     validate: (it, scriptState) => scriptState.begin(it, 'jammed'),
     apply: (it, effects) => impair(effects, it, { isJammed: true }),
   }),
   'ignore-leave': event({
-    target: target('This robot ignores its next leave commands.'),
+    target: robotMember('This robot ignores its next leave commands.'),
     fields: { count: count('count', 'The number of commands to ignore. Default: 1.', 1000) },
     describe: (it) =>
       `${it.member} will ignore the next ${it.count === 1 ? 'leave command' : `${it.count} leave commands`}`,
     apply: (it, effects) => impair(effects, { ...it, forMs: null }, { leavesToIgnore: it.count }),
   }),
   'ignore-stop': event({
-    target: target('This robot ignores its next stop command.'),
+    target: robotMember('This robot ignores its next stop command.'),
     fields: {},
     describe: (it) => `${it.member} will ignore the next stop command`,
     apply: (it, effects) => impair(effects, { ...it, forMs: null }, { ignoresStop: true }),
   }),
   misalign: event({
-    target: target('This robot misses the contacts every time it docks.'),
+    target: robotMember('This robot misses the contacts every time it docks.'),
     fields: { for: lasting },
     describe: (it) => `${it.member} misses the contacts every time it docks`,
     validate: (it, scriptState) => scriptState.begin(it, 'misaligned'),
     apply: (it, effects) => impair(effects, it, { missesDocks: true }),
   }),
   'slip-off': event({
-    target: target('This robot loses the current until it docks again, but still reports docked.'),
+    target: robotMember(
+      'This robot loses the current until it docks again, but still reports docked.',
+    ),
     fields: { after },
     describe: (it) => `${it.member} will slip off the contacts once`,
     apply: (it, effects) =>
       impair(effects, { ...it, forMs: null }, { slipsOnceAfterMs: it.afterMs }),
   }),
   'loosen-contacts': event({
-    target: target('This robot loses the current in every visit, but still reports docked.'),
+    target: robotMember('This robot loses the current in every visit, but still reports docked.'),
     fields: { after, for: lasting },
     describe: (it) => `${it.member} slips off the contacts in every visit`,
     validate: (it, scriptState) => scriptState.begin(it, 'slipping off the contacts'),
     apply: (it, effects) => impair(effects, it, { slipsAfterMs: it.afterMs }),
   }),
   'swap-pads': event({
-    target: target('The map of this robot has two pads swapped.'),
+    target: robotMember('The map of this robot has two pads swapped.'),
     fields: {
       pad: pad('One of the two pads.'),
       with: { ...pad('The other pad.'), property: 'otherPad' as const },
@@ -132,7 +116,7 @@ export const IMPERFECT_EVENTS = {
     },
   }),
   'self-dock': event({
-    target: target('This robot drives to a pad without a command.'),
+    target: robotMember('This robot drives to a pad without a command.'),
     fields: onPad,
     describe: (it) => `${it.member} drives to ${it.pad} without a command`,
     apply(it, effects) {
@@ -141,7 +125,7 @@ export const IMPERFECT_EVENTS = {
     },
   }),
   'put-on-pad': event({
-    target: target('An operator places this robot on a pad, if the pad is free.'),
+    target: robotMember('An operator places this robot on a pad, if the pad is free.'),
     fields: onPad,
     describe: (it) => `an operator places ${it.member} on ${it.pad}`,
     apply(it, effects) {
@@ -151,7 +135,7 @@ export const IMPERFECT_EVENTS = {
     },
   }),
   'drive-off': event({
-    target: target('This robot leaves its pad without a command.'),
+    target: robotMember('This robot leaves its pad without a command.'),
     fields: {},
     describe: (it) => `${it.member} leaves its pad without a command`,
     apply(it, effects) {
@@ -160,21 +144,23 @@ export const IMPERFECT_EVENTS = {
     },
   }),
   'flicker-dock': event({
-    target: target('This robot reports away while it is on a pad, and docked while it is not.'),
+    target: robotMember(
+      'This robot reports away while it is on a pad, and docked while it is not.',
+    ),
     fields: { for: span('The duration of the fault.', '200ms') },
     describe: (it) => `the dock signal of ${it.member} is inverted`,
     validate: (it, scriptState) => scriptState.begin(it, 'misreporting its dock state'),
     apply: (it, effects) => impair(effects, it, { dockInverted: true }),
   }),
   'flicker-charging': event({
-    target: target('The charging signal of this robot is inverted, if it has one.'),
+    target: robotMember('The charging signal of this robot is inverted, if it has one.'),
     fields: { for: span('The duration of the fault.', '200ms') },
     describe: (it) => `the charging signal of ${it.member} is inverted`,
     validate: (it, scriptState) => scriptState.begin(it, 'misreporting its charging state'),
     apply: (it, effects) => impair(effects, it, { chargingInverted: true }),
   }),
   'offset-gauge': event({
-    target: target('The battery gauge of this robot reads too low or too high.'),
+    target: robotMember('The battery gauge of this robot reads too low or too high.'),
     fields: {
       by: points(
         'The error in percentage points. A negative value makes the gauge read too low.',
@@ -187,7 +173,7 @@ export const IMPERFECT_EVENTS = {
     apply: (it, effects) => impair(effects, it, { gaugeOffset: it.points }),
   }),
   'jump-gauge': event({
-    target: target(
+    target: robotMember(
       'The battery gauge of this robot reads incorrectly while the robot is charging.',
     ),
     fields: { by: points('The error in percentage points.', 40), for: lasting },
@@ -198,7 +184,7 @@ export const IMPERFECT_EVENTS = {
     apply: (it, effects) => impair(effects, it, { chargerOffset: it.points }),
   }),
   'freeze-gauge': event({
-    target: target('The battery gauge of this robot is stuck.'),
+    target: robotMember('The battery gauge of this robot is stuck.'),
     fields: {
       percent: optional(level('The reading. Default: the last one.', 0), undefined),
       for: lasting,
@@ -213,14 +199,14 @@ export const IMPERFECT_EVENTS = {
       })),
   }),
   'blank-gauge': event({
-    target: target('The battery gauge of this robot reads null, without an alarm.'),
+    target: robotMember('The battery gauge of this robot reads null, without an alarm.'),
     fields: { for: lasting },
     describe: (it) => `the battery gauge of ${it.member} reads null`,
     validate: (it, scriptState) => scriptState.begin(it, 'reporting no battery level'),
     apply: (it, effects) => impair(effects, it, { gaugeBlank: true }),
   }),
   'pause-charge': event({
-    target: target('The battery of this robot stops accepting charge.'),
+    target: robotMember('The battery of this robot stops accepting charge.'),
     fields: {
       how: choice(
         'how',
@@ -235,14 +221,14 @@ export const IMPERFECT_EVENTS = {
     apply: (it, effects) => impair(effects, it, { pause: it.how }),
   }),
   'drive-fault': event({
-    target: target('This robot reports a fault and cannot drive.'),
+    target: robotMember('This robot reports a fault and cannot drive.'),
     fields: { for: lasting },
     describe: (it) => `${it.member} cannot drive`,
     validate: (it, scriptState) => scriptState.begin(it, 'unable to drive'),
     apply: (it, effects) => impair(effects, it, { driveFault: true }),
   }),
   'lose-navigation': event({
-    target: target('This robot loses its navigation, unless programs drive the robots.'),
+    target: robotMember('This robot loses its navigation, unless programs drive the robots.'),
     fields: {
       near: flag('near', 'Whether a current approach ends in front of the pad. Default: false.'),
       docks: flag(

@@ -41,15 +41,13 @@ export const PEOPLE_EVENTS = {
     target: robot('An operator puts this robot on hold.'),
     fields: { for: lasting },
     describe: (it) => `${it.robot} is on hold`,
-    apply: ({ robot: member, forMs }, effects) =>
-      effects.applyToMember({ member, forMs }, (host) => effects.operator.suspend(host, 'hold')),
+    apply: (it, effects) => effects.suspend(it, 'hold'),
   }),
   'park-robot': event({
     target: robot('An operator parks this robot.'),
     fields: { for: lasting },
     describe: (it) => `${it.robot} is parked`,
-    apply: ({ robot: member, forMs }, effects) =>
-      effects.applyToMember({ member, forMs }, (host) => effects.operator.suspend(host, 'park')),
+    apply: (it, effects) => effects.suspend(it, 'park'),
   }),
   'plug-in': event({
     target: robot('A person charges this robot by cable, if it is away from the pads.'),
@@ -145,12 +143,12 @@ function pickRobot({ effects, random }: Context): Host {
 /** A person does a few things to one robot, with short pauses. */
 function attendTo(context: Context, host: Host): void {
   const { effects, random } = context;
-  const { heals, swarm } = effects;
+  const { swarm } = effects;
   const actions = swarm.options.helpMs === undefined ? ACTIONS : [...ACTIONS, ...RESCUES];
   let afterMs = 0;
   for (let left = 1 + random.below(MAX_ACTIONS); left > 0; left -= 1) {
     const act = random.pick(actions);
-    swarm.schedule.after(afterMs, () => heals === effects.heals && act(context, host.name));
+    effects.later(afterMs, () => act(context, host.name));
     afterMs += randomBodyMinutes(context, 0.1, 2);
   }
 }
@@ -158,16 +156,16 @@ function attendTo(context: Context, host: Host): void {
 /** Left to chance, a mishap would rarely hit a docked robot while another one needs the pad. */
 function interruptCharge(context: Context): void {
   const { effects, random, beatMs } = context;
-  const { heals, swarm } = effects;
+  const { swarm } = effects;
   const [host, ...others] = shuffled(context, swarm.robots) as [Host, ...Host[]];
   const waitMs = randomBodyMinutes(context, 2, 5) + randomBeats(context, 5, 15);
   const hasFailedCard = random.happens(FAILED_CARD_SHARE);
   if (hasFailedCard)
     inject(context, { do: 'read-only-disk', member: host.name, forMs: waitMs + beatMs });
   inject(context, { do: 'charge-robot', robot: host.name });
-  swarm.schedule.after(waitMs, () => {
+  effects.later(waitMs, () => {
     const docked = [host, ...others].find(({ body }) => body?.onPad != null);
-    if (heals !== effects.heals || !docked) return;
+    if (!docked) return;
     (hasFailedCard ? switchOff : random.pick(MISHAPS))(context, docked.name);
     for (const { name } of others.slice(0, 2)) inject(context, { do: 'charge-robot', robot: name });
   });
@@ -190,15 +188,15 @@ function interruptMove(context: Context): void {
 /** A person puts a robot that is off on a pad and wakes it there, while others need that pad. */
 function wakeFlatRobot(context: Context): void {
   const { effects, beatMs } = context;
-  const { heals, swarm } = effects;
+  const { swarm } = effects;
   const [host, ...others] = shuffled(context, swarm.robots) as [Host, ...Host[]];
   const pad = randomPad(context);
   const index = swarm.padIndexOf(pad);
   if (!effects.host(pad)?.alive) return;
   inject(context, { do: 'switch-off', member: host.name, forMs: beatMs + aWhile(context) });
-  swarm.schedule.after(beatMs, () => {
+  effects.later(beatMs, () => {
     const isFree = effects.host(pad)!.role?.describe().phase === 'free';
-    if (heals !== effects.heals || host.alive || !isFree || swarm.isTaken(index, host)) return;
+    if (host.alive || !isFree || swarm.isTaken(index, host)) return;
     inject(context, { do: 'carry', robot: host.name, pad });
     inject(context, { do: 'charge-pad', pad, forMs: aWhile(context) });
     for (const { name } of others.slice(0, 2)) inject(context, { do: 'charge-robot', robot: name });

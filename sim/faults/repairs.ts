@@ -44,7 +44,7 @@ export const REPAIR_EVENTS = {
     ),
     fields: {},
     describe: (it) => `an operator reconciles the members, starting with ${it.robot}`,
-    apply: (it, effects) => reconcile(effects, effects.host(it.robot)!, effects.heals),
+    apply: (it, effects) => reconcile(effects, effects.host(it.robot)!),
   }),
 };
 
@@ -65,9 +65,9 @@ export const REPAIR_FAULTS = {
 } satisfies FaultTable<Injected>;
 
 /** Repeats the next step until the swarm is reconciled, or is healed again. */
-function reconcile(effects: FaultEffects, preferred: Host, heals: number): void {
+function reconcile(effects: FaultEffects, preferred: Host): void {
   const { swarm } = effects;
-  if (heals !== effects.heals || isReconciled(swarm)) return;
+  if (isReconciled(swarm)) return;
   const [by] = [preferred, ...swarm.robots]
     .filter((host) => host.role?.describe().forked && !swarm.members.visitors.includes(host))
     .sort((a, b) => joinEpochOf(b.history) - joinEpochOf(a.history));
@@ -75,7 +75,7 @@ function reconcile(effects: FaultEffects, preferred: Host, heals: number): void 
   else if (!swarm.members.isSplit) restore(swarm);
   for (const id of closedPads(swarm)) effects.operator.order(id, 'resume');
   const waitMs = RETRY_BEATS * swarm.options.timing.beatMs;
-  swarm.schedule.after(waitMs, () => reconcile(effects, preferred, heals));
+  effects.later(waitMs, () => reconcile(effects, preferred));
 }
 
 /** Accepts a robot that has lost its vote, or adds one, by force if no robot can lead. */

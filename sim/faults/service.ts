@@ -19,8 +19,7 @@ export const SERVICE_EVENTS = {
     target: robot('An operator takes this robot out of service, wherever it is.'),
     fields: { for: lasting },
     describe: (it) => `${it.robot} is disabled`,
-    apply: ({ robot: member, forMs }, effects) =>
-      effects.applyToMember({ member, forMs }, (host) => effects.operator.suspend(host, 'disable')),
+    apply: (it, effects) => effects.suspend(it, 'disable'),
   }),
 };
 

@@ -10,7 +10,7 @@ import {
   randomHost,
   shuffled,
 } from './context.ts';
-import { controller, down, everybody, lasting, member, robot } from './fields.ts';
+import { controller, down, everybody, lasting, member, robotMember } from './fields.ts';
 import { type EventOf, event, type FaultTable } from './kind.ts';
 import type { MEMBERSHIP_EVENTS } from './membership.ts';
 import { mayLoseDisk, type PROCESS_EVENTS } from './processes.ts';
@@ -45,10 +45,7 @@ export const SITE_EVENTS = {
     apply: ({ forMs }, effects) => effects.endAfter(effects.coverage.limit(), forMs),
   }),
   'switch-off': event({
-    target: {
-      ...robot('This robot is switched off, and later on again.'),
-      property: 'member' as const,
-    },
+    target: robotMember('This robot is switched off, and later on again.'),
     fields: { for: lasting },
     describe: (it) => `${it.member} is switched off`,
     apply: (it, effects) =>
@@ -165,7 +162,7 @@ function switchMajorityOff(context: FaultContext<Injected>): void {
 /** The member restarts in between, because a backup of the current boot is undetectable. */
 function restoreBackup(context: FaultContext<Injected>): void {
   const { effects, random } = context;
-  const { schedule, crypto, processes } = effects.swarm;
+  const { crypto, processes } = effects.swarm;
   const host = randomHost(context);
   const { name, disk } = host;
   if (!host.alive || disk.stored(crypto) === null) return;
@@ -183,12 +180,11 @@ function restoreBackup(context: FaultContext<Injected>): void {
     afterMs += randomBeats(context, 5, 15);
   }
   const forMs = randomBeats(context, 0.03, 10);
-  const { heals } = effects;
-  schedule.after(afterMs, () => {
+  effects.later(afterMs, () => {
     const isKnown = processes.some(
       (other) => (other.disk.stored(crypto)?.peers[host.index]?.hello?.boot ?? 0) > boot,
     );
-    if (heals === effects.heals && disk.backup === backup && isKnown && mayLoseDisk(context, host))
+    if (disk.backup === backup && isKnown && mayLoseDisk(context, host))
       inject(context, { do: 'restore', member: name, forMs });
   });
 }

@@ -98,15 +98,14 @@ export class Storms {
     this.options.interrupt();
     this.spread = this.random.pick(SPREADS);
     this.triggerNext();
-    if (this.bodyFaults.length > 0) this.triggerBodyFault(this.injector.effects.heals);
+    if (this.bodyFaults.length > 0) this.triggerBodyFault();
   }
 
-  private triggerBodyFault(heals: number): void {
+  private triggerBodyFault(): void {
     const { injector, bodies } = this;
-    if (heals !== injector.effects.heals) return;
     FAULTS[bodies.random.pick(this.bodyFaults)].trigger(bodies);
     const gapMs = this.spread * randomBodyMinutes(bodies, ...GAP_MINUTES);
-    injector.swarm.schedule.after(gapMs, () => this.triggerBodyFault(heals));
+    injector.effects.later(gapMs, () => this.triggerBodyFault());
   }
 
   private triggerNext(): void {
@@ -172,10 +171,7 @@ export class Storms {
   private triggerLasting(): void {
     const { injector, operator } = this;
     for (const fault of this.lasting) FAULTS[fault].trigger(operator);
-    const { heals } = injector.effects;
-    injector.swarm.schedule.after(this.beats(SETTLING_BEATS), () => {
-      if (heals === injector.effects.heals) this.settle();
-    });
+    injector.effects.later(this.beats(SETTLING_BEATS), () => this.settle());
   }
 
   /** A roster change that was still pending alters who can be served, so the faults settle again. */

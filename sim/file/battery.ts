@@ -5,7 +5,6 @@ import { GAUGE_NAMES, levelSchema } from '../../firmware/config/index.ts';
 import { CHEMISTRY_NAMES } from '../../hardware/board/chemistry.ts';
 import { parseTime } from '../../src/common/duration.ts';
 import { GAUGE_KINDS } from '../../src/roles/index.ts';
-import * as fields from '../faults/fields.ts';
 import {
   BATTERY_PRESETS,
   type Battery,
@@ -16,21 +15,10 @@ import {
   DEFAULT_STEP,
 } from '../world/battery-kinds.ts';
 import { type RecordedPart, recordedBattery } from '../world/battery-recording.ts';
-import { schemaOf } from './event-schemas.ts';
-
-const span = (help: string, example: string) =>
-  (schemaOf(fields.span(help, example)) as z.ZodType<string>).optional();
-
-function described<Schema extends z.ZodType>(
-  schema: Schema,
-  description: string,
-  example: unknown,
-) {
-  return schema.optional().meta({ description, examples: [example] });
-}
+import { described, setting, span } from './setting.ts';
 
 function volts(help: string, example: number, [min, max] = [0.5, 5]) {
-  return described(z.number().min(min).max(max), `${help}, in volts per cell.`, example);
+  return setting(z.number().min(min).max(max), `${help}, in volts per cell.`, example);
 }
 
 function recordedParts(trend: 'rise' | 'fall', example: RecordedPart) {
@@ -49,13 +37,11 @@ function recordedParts(trend: 'rise' | 'fall', example: RecordedPart) {
         .meta({ examples: [example[0]] }),
     )
     .refine(isOrdered, `use increasing times, and levels that ${trend} within 0 to 100`);
-  return z
-    .array(part as unknown as z.ZodType<RecordedPart>)
-    .min(1)
-    .meta({
-      description: `Lists of [seconds, true level, reading] whose levels ${trend}. They are played in rotation.`,
-      examples: [[example]],
-    });
+  return described(
+    z.array(part as unknown as z.ZodType<RecordedPart>).min(1),
+    `Lists of [seconds, true level, reading] whose levels ${trend}. They are played in rotation.`,
+    [example],
+  );
 }
 
 // biome-ignore format: one part per line is easier to read.
@@ -68,10 +54,11 @@ const EXAMPLE = {
 const recordingSchema = z.strictObject({
   charges: recordedParts('rise', EXAMPLE.charges[0]),
   discharges: recordedParts('fall', EXAMPLE.discharges[0]),
-  followsVoltage: z.boolean().meta({
-    description: 'Whether the readings come from a voltage, which settles over minutes.',
-    examples: [true],
-  }),
+  followsVoltage: described(
+    z.boolean(),
+    'Whether the readings come from a voltage, which settles over minutes.',
+    true,
+  ),
 });
 
 /** The voltages must fit the chemistry, so a battery that has them cannot inherit it. */
@@ -98,15 +85,15 @@ function checkVolts(
     reject('chargerVolts', `use at least ${halfVolts} for ${chemistryName(chemistry)}`);
 }
 
-export const batterySchema = described(
+export const batterySchema = setting(
   z
     .strictObject({
-      preset: described(
+      preset: setting(
         z.enum(Object.keys(BATTERY_PRESETS)),
         'A known robot. The other keys override its values.',
         'turtlebot4',
       ),
-      chemistry: described(
+      chemistry: setting(
         z.enum(['ideal', ...CHEMISTRY_NAMES, 'li-ion']),
         'Determines the taper and the voltage curve. Default: ideal, which has no taper. li-ion means lithium-ion.',
         'lithium-ion',
@@ -116,42 +103,42 @@ export const batterySchema = described(
         'The time from empty to full, without the taper. It overrides bodies.charge.',
         '90m',
       ),
-      rest: described(
+      rest: setting(
         z.number().min(0).max(1),
         'The power that an idle robot draws, as a fraction of its working power. It overrides bodies.rest.',
         0.6,
       ),
-      fullAt: described(
+      fullAt: setting(
         z.number().min(50).max(100),
         'The level, in percent, at which a worn battery takes no more charge. Default: 100.',
         80,
       ),
-      emptyAt: described(
+      emptyAt: setting(
         levelSchema(40),
         'The level, in percent, at which the robot switches itself off. Default: charging.emptyAt.',
         12,
       ),
-      gauge: described(
+      gauge: setting(
         z.enum(GAUGE_NAMES),
         'How the robot measures its level. Default: smooth. fuel means smooth.',
         'voltage',
       ),
-      measured: described(
+      measured: setting(
         z.boolean(),
         'Whether the robot is told its gauge and charging time. Default: false.',
         true,
       ),
-      step: described(
+      step: setting(
         z.int().min(1).max(34),
         `The step of a stepped gauge, in percent. Default: ${DEFAULT_STEP}.`,
         25,
       ),
-      sensor: described(
+      sensor: setting(
         z.boolean(),
         'Whether the robot reports that current flows. Default: false.',
         true,
       ),
-      charger: described(
+      charger: setting(
         z.enum(CHARGERS),
         'Whether the current slows down or pauses once in each charge. Default: steady.',
         'slowing',
@@ -163,12 +150,12 @@ export const batterySchema = described(
       sagVolts: volts('The drop at work', 0.1, [0, 1]),
       peakVolts: volts('The further drop during a load peak', 0.3, [0, 1]),
       noiseVolts: volts('The standard deviation of each reading', 0.05, [0, 1]),
-      settling: described(
+      settling: setting(
         z.number().min(0).max(1),
         'The fraction of each voltage step that settles over minutes. Default: 0.',
         0.4,
       ),
-      recording: described(
+      recording: setting(
         recordingSchema,
         'A recorded battery. It replaces chemistry, and the defaults of work, charge and gauge.',
         EXAMPLE,
@@ -179,10 +166,10 @@ export const batterySchema = described(
   { chemistry: 'lithium-ion', gauge: 'voltage' },
 );
 
-const statedBattery = described(
+const statedBattery = setting(
   z.strictObject({
-    gauge: described(z.enum(GAUGE_KINDS), 'The stated kind of gauge.', 'voltage'),
-    chargeMs: described(
+    gauge: setting(z.enum(GAUGE_KINDS), 'The stated kind of gauge.', 'voltage'),
+    chargeMs: setting(
       z.number().positive(),
       'The stated time from empty to full, in milliseconds. It is not scaled by speed.',
       5_400_000,
@@ -204,7 +191,7 @@ export function withStatedBattery<Shape extends z.ZodRawShape>(
 }
 
 export const chargerSettings = {
-  padRates: described(
+  padRates: setting(
     z.array(z.number().min(0.01).max(1)),
     'The current of each pad, as a fraction of the usual one. Default: 1.',
     [1, 0.5],
@@ -213,7 +200,7 @@ export const chargerSettings = {
     'The time until an operator replaces an empty battery, before speed is applied. Default: 30m.',
     '8h',
   ),
-  rescuePercent: described(
+  rescuePercent: setting(
     z.number().min(1).max(100),
     'The level of the replacement for an empty battery, in percent. Default: chargeTo.',
     20,

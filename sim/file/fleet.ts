@@ -4,20 +4,19 @@ import { isAbsolute, join } from 'node:path';
 import * as z from 'zod';
 import { robotChargingSchema, swarmSchema } from '../../firmware/config/index.ts';
 import { parseTime } from '../../src/common/duration.ts';
+import type { Issue } from '../../src/common/json.ts';
 import { MINUTES_PER_DAY, minuteOfDay, WEEKDAYS } from '../../src/roles/charging/index.ts';
 import { TIME_UNITS } from '../battery-log/log.ts';
 import * as fields from '../faults/fields.ts';
 import type { MemberCounts } from '../scenario/scenario.ts';
-import { type ValidationIssue, validateMention } from '../scenario/validation.ts';
+import { validateMention } from '../scenario/validation.ts';
 import type { Battery } from '../world/battery-kinds.ts';
 import { type FleetOptions, PROGRAM_SENSORS, type RobotOverrides } from '../world/fleet.ts';
 import type { Jobs } from '../world/jobs.ts';
 import { batteryIn, batterySchema, chargerSettings, withStatedBattery } from './battery.ts';
-import { schemaOf } from './event-schemas.ts';
 import { readLog } from './read-log.ts';
+import { setting, span, text } from './setting.ts';
 
-const setting = <Schema extends z.ZodType>(schema: Schema, description: string, example: unknown) =>
-  schema.optional().meta({ description, examples: [example] });
 const name = z.union([z.string(), z.number()]);
 const column = (what: string) =>
   setting(name, `The name or number of the log's column with ${what}.`, 2);
@@ -85,89 +84,62 @@ function loggedBatteryIn(
   });
 }
 
-const text = (field: fields.AnyField) => schemaOf(field) as z.ZodType<string>;
-
 const windowSchema = swarmSchema.shape.charging.unwrap().shape.schedule.unwrap().element;
 
-const leave = text(
-  fields.span(
-    'The time that a robot takes to clear a pad and its corridors, before speed is applied.',
-    '5s',
-  ),
-).optional();
+const leave = span(
+  'The time that a robot takes to clear a pad and its corridors, before speed is applied.',
+  '5s',
+);
 
-const jobs = z
-  .strictObject({
+const jobs = setting(
+  z.strictObject({
     work: text(
       fields.moment('The mean duration of a job. Use 0s for a robot that is always idle.', '20m'),
     ),
     idle: text(
       fields.moment('The mean time between jobs. Use 0s for a robot that is always busy.', '10m'),
     ),
-    shift: windowSchema
-      .pick({ from: true, to: true, days: true })
-      .optional()
-      .meta({
-        description: 'Jobs start only during these hours. By default, they start at any time.',
-        examples: [{ from: '06:00', to: '22:00' }],
-      }),
-    need: z
-      .number()
-      .min(0)
-      .max(100)
-      .optional()
-      .meta({
-        description: 'The battery level, in percent, that a robot needs to start a job.',
-        examples: [40],
-      }),
-    report: z
-      .boolean()
-      .optional()
-      .meta({
-        description:
-          'Whether the robot program reports its activity and the battery level that it needs. Default: true.',
-        examples: [false],
-      }),
-  })
-  .optional()
-  .meta({
-    description:
-      'Makes robots alternate between jobs and idle time. By default, they work whenever they can.',
-    examples: [{ work: '20m', idle: '10m' }],
-  });
+    shift: setting(
+      windowSchema.pick({ from: true, to: true, days: true }),
+      'Jobs start only during these hours. By default, they start at any time.',
+      { from: '06:00', to: '22:00' },
+    ),
+    need: setting(
+      z.number().min(0).max(100),
+      'The battery level, in percent, that a robot needs to start a job.',
+      40,
+    ),
+    report: setting(
+      z.boolean(),
+      'Whether the robot program reports its activity and the battery level that it needs. Default: true.',
+      false,
+    ),
+  }),
+  'Makes robots alternate between jobs and idle time. By default, they work whenever they can.',
+  { work: '20m', idle: '10m' },
+);
 
-const program = z
-  .strictObject({
-    sensors: z
-      .array(z.enum(PROGRAM_SENSORS).meta({ examples: ['contacts'] }))
-      .optional()
-      .meta({
-        description:
-          'Whether the program senses closed contacts, the name of its pad, and the lane. Default: none of them.',
-        examples: [['contacts', 'lane']],
-      }),
-    ignoresMoved: z
-      .boolean()
-      .optional()
-      .meta({
-        description:
-          'Whether the program keeps its remembered place when it is told that the robot was moved, as older ones do. Default: false.',
-        examples: [true],
-      }),
-  })
-  .optional()
-  .meta({
-    description:
-      'Drives robots with a program that knows its place only through its moves and sensors, like the Python module. It takes precedence over minimalPrograms.',
-    examples: [{ sensors: ['contacts'] }],
-  });
+const program = setting(
+  z.strictObject({
+    sensors: setting(
+      z.array(z.enum(PROGRAM_SENSORS).meta({ examples: ['contacts'] })),
+      'Whether the program senses closed contacts, the name of its pad, and the lane. Default: none of them.',
+      ['contacts', 'lane'],
+    ),
+    ignoresMoved: setting(
+      z.boolean(),
+      'Whether the program keeps its remembered place when it is told that the robot was moved, as older ones do. Default: false.',
+      true,
+    ),
+  }),
+  'Drives robots with a program that knows its place only through its moves and sensors, like the Python module. It takes precedence over minimalPrograms.',
+  { sensors: ['contacts'] },
+);
 
-const help = text(
-  fields.span(
-    'The longest time until the operator comes to an alarm, does what it says and presses its button, before speed is applied. By default, the operator releases an empty pad within a heartbeat.',
-    '3h',
-  ),
-).optional();
+const help = span(
+  'The longest time until the operator comes to an alarm, does what it says and presses its button, before speed is applied. By default, the operator releases an empty pad within a heartbeat.',
+  '3h',
+);
 
 const EXAMPLE_ROBOT = { robot: 'r2', charging: { chargeTo: 80 }, pads: ['p1'] };
 
@@ -175,14 +147,11 @@ const robotEntry = z
   .strictObject({
     robot: text(fields.robot('The robot that these settings apply to.')),
     charging: withStatedBattery(robotChargingSchema),
-    pads: z
-      .array(text(fields.pad('A pad ID.')))
-      .min(1)
-      .optional()
-      .meta({
-        description: 'The pads that the robot fits. By default, it fits all pads.',
-        examples: [['p1']],
-      }),
+    pads: setting(
+      z.array(text(fields.pad('A pad ID.'))).min(1),
+      'The pads that the robot fits. By default, it fits all pads.',
+      ['p1'],
+    ),
     leave,
     jobs,
     battery: loggedBatterySchema,
@@ -191,27 +160,20 @@ const robotEntry = z
   .meta({ examples: [EXAMPLE_ROBOT] });
 
 export const fleetSettings = {
-  starts: z
-    .string()
-    .regex(new RegExp(`^((${WEEKDAYS.join('|')}) )?([01]?\\d|2[0-3]):[0-5]\\d$`), {
+  starts: setting(
+    z.string().regex(new RegExp(`^((${WEEKDAYS.join('|')}) )?([01]?\\d|2[0-3]):[0-5]\\d$`), {
       error: 'use a weekday and a 24-hour time, for example "fri 18:30"',
-    })
-    .optional()
-    .meta({
-      description:
-        'The simulated local time at the start of the run, used for schedules and shifts. Default: mon 00:00.',
-      examples: ['mon 05:00'],
     }),
+    'The simulated local time at the start of the run, used for schedules and shifts. Default: mon 00:00.',
+    'mon 05:00',
+  ),
   leave,
   jobs,
   battery: loggedBatterySchema,
   ...chargerSettings,
   program,
   help,
-  fleet: z
-    .array(robotEntry)
-    .optional()
-    .meta({ description: 'Settings for individual robots.', examples: [[EXAMPLE_ROBOT]] }),
+  fleet: setting(z.array(robotEntry), 'Settings for individual robots.', [EXAMPLE_ROBOT]),
 };
 
 type FleetFile = z.output<z.ZodObject<typeof fleetSettings>>;
@@ -260,16 +222,13 @@ function minuteIn(starts: string): number {
 }
 
 /** Reports unknown robots and pads, and robots with two entries. */
-export function validateFleet(
-  fleet: readonly RobotEntry[],
-  members: MemberCounts,
-): ValidationIssue[] {
+export function validateFleet(fleet: readonly RobotEntry[], members: MemberCounts): Issue[] {
   return fleet.flatMap(({ robot, pads = [] }, index) => {
     const path = ['fleet', index, 'robot'];
     const first = fleet.findIndex((entry) => entry.robot === robot);
     const what = `fleet.${first} already describes ${robot}`;
     return [
-      ...(first < index ? [{ path, also: [], what, fix: 'merge the two entries' }] : []),
+      ...(first < index ? [{ path, what, fix: 'merge the two entries' }] : []),
       ...validateMention({ path, id: robot }, members),
       ...pads.flatMap((id, at) =>
         validateMention({ path: ['fleet', index, 'pads', at], id, anyPad: true }, members),

@@ -41,8 +41,8 @@ import type { Scenario } from '../scenario/scenario.ts';
 import type { Bodies } from '../world/swarm-options.ts';
 import { EVENT_SCHEMAS, FIELD_KEYS } from './event-schemas.ts';
 import { fleetIn } from './fleet.ts';
+import { stallsIn } from './radios.ts';
 import { type ScenarioFile, scenarioShape } from './schema.ts';
-import { stallsIn } from './stalls.ts';
 import { timingIn, validateScenario } from './validation.ts';
 
 /** A command-line setting that overrides the file's. */
@@ -141,14 +141,8 @@ function complete(file: ScenarioFile, script: readonly ScenarioEvent[], folder: 
   });
 }
 
-function bodiesOf({
-  work,
-  charge,
-  drive,
-  near,
-  rest,
-  differ,
-}: NonNullable<ScenarioFile['bodies']>): Bodies {
+function bodiesOf(bodies: NonNullable<ScenarioFile['bodies']>): Bodies {
+  const { work, charge, drive, near, rest, differ } = bodies;
   const { workMs, chargeMs, driveMs, restShare } = USUAL_PACE;
   const time = (text: string | undefined, usualMs: number): number =>
     text === undefined ? usualMs : parseTime(text)!;

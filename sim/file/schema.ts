@@ -13,53 +13,39 @@ import { GUARANTEE_NAMES, LIMITS } from '../scenario/scenario.ts';
 import { withStatedBattery } from './battery.ts';
 import { EVENT_SCHEMAS, schemaOf } from './event-schemas.ts';
 import { fleetSettings } from './fleet.ts';
-import { linksSchema } from './links.ts';
-import { stallsSchema } from './stalls.ts';
+import { linksSchema, stallsSchema } from './radios.ts';
+import { described, setting, span, text } from './setting.ts';
 
-const member = (help: string, example?: string) =>
-  schemaOf(fields.member(help, example)) as z.ZodType<string>;
-const span = (help: string, example: string) =>
-  schemaOf(fields.span(help, example)) as z.ZodType<string>;
+const member = (help: string, example?: string) => text(fields.member(help, example));
 const probability = (help: string, example: number) =>
   schemaOf(fields.probability('share', help, example)) as z.ZodType<number>;
 
 function count(description: string, min: number, max: number, example: number) {
-  return z
-    .int()
-    .min(min)
-    .max(max)
-    .optional()
-    .meta({ description, examples: [example] });
+  return setting(z.int().min(min).max(max), description, example);
 }
 
 const faultList = FAULT_NAMES.map((name) => `${name}: ${FAULTS[name].description}`).join('\n');
 
-const faults = z
-  .union([
+const faults = setting(
+  z.union([
     z.enum(['none', 'all', ...FAULT_NAMES]),
     z.array(z.enum(['all', ...FAULT_NAMES])).meta({ examples: [['crash', 'loss']] }),
-  ])
-  .optional()
-  .meta({
-    description:
-      'The faults to inject at random. Default: none. The value all selects the first ' +
-      `${ALL_FAULTS.length} in this list.\n${faultList}`,
-    examples: ['all', ['crash', 'loss']],
-  });
+  ]),
+  'The faults to inject at random. Default: none. The value all selects the first ' +
+    `${ALL_FAULTS.length} in this list.\n${faultList}`,
+  'all',
+  ['crash', 'loss'],
+);
 
 const gain = z
   .strictObject({
     from: member('The sender.', 'r1'),
     to: member('The receiver.', 'r3'),
-    gainDb: z
-      .number()
-      .min(-LIMITS.gainDb)
-      .max(LIMITS.gainDb)
-      .meta({
-        description:
-          'The change in signal strength, in decibels. A negative value weakens the signal.',
-        examples: [-20],
-      }),
+    gainDb: described(
+      z.number().min(-LIMITS.gainDb).max(LIMITS.gainDb),
+      'The change in signal strength, in decibels. A negative value weakens the signal.',
+      -20,
+    ),
   })
   .meta({ examples: [{ from: 'r1', to: 'r3', gainDb: -20 }] });
 
@@ -101,14 +87,11 @@ const settings = {
     LIMITS.corridors,
     1,
   ),
-  guard: z
-    .enum(GUARD_NAMES)
-    .optional()
-    .meta({
-      description:
-        'What admits robots to each pad: its controller, a majority of the robots, or the hub with the robots. With corridors, this applies to the corridors, and every pad has a controller. Default: controller.',
-      examples: ['controller'],
-    }),
+  guard: setting(
+    z.enum(GUARD_NAMES),
+    'What admits robots to each pad: its controller, a majority of the robots, or the hub with the robots. With corridors, this applies to the corridors, and every pad has a controller. Default: controller.',
+    'controller',
+  ),
   waitUntilClear: z
     .boolean()
     .refine((waits) => waits, {
@@ -121,56 +104,41 @@ const settings = {
       examples: [true],
       const: true,
     }),
-  padSensors: z
-    .boolean()
-    .optional()
-    .meta({
-      description: 'Whether pads with a controller have a contact sensor. Default: true.',
-      examples: [false],
-    }),
-  padRelays: z
-    .boolean()
-    .optional()
-    .meta({
-      description: 'Whether pads with a controller switch their power. Default: true.',
-      examples: [false],
-    }),
-  minimalPrograms: z
-    .boolean()
-    .optional()
-    .meta({
-      description:
-        'Whether robots report no pad and no current, and forget their place when they restart. Default: false.',
-      examples: [true],
-    }),
-  remembersPlace: z
-    .boolean()
-    .optional()
-    .meta({
-      description:
-        'Whether minimal programs report their last place after a restart, even if the robot was carried. Default: false.',
-      examples: [true],
-    }),
-  makesWay: z
-    .boolean()
-    .optional()
-    .meta({
-      description:
-        'Whether robots move aside before they rest, which takes no time. Default: false.',
-      examples: [true],
-    }),
-  anonymous: z
-    .boolean()
-    .optional()
-    .meta({
-      description:
-        'Simulates identical robots, which are assigned slots at run time. A few slots stay free for robots that lose their disks. Default: false.',
-      examples: [true],
-    }),
-  radio: z
-    .enum(TIMING_PROFILES)
-    .optional()
-    .meta({ description: 'The radio or network to simulate. Default: lan.', examples: ['hc12'] }),
+  padSensors: setting(
+    z.boolean(),
+    'Whether pads with a controller have a contact sensor. Default: true.',
+    false,
+  ),
+  padRelays: setting(
+    z.boolean(),
+    'Whether pads with a controller switch their power. Default: true.',
+    false,
+  ),
+  minimalPrograms: setting(
+    z.boolean(),
+    'Whether robots report no pad and no current, and forget their place when they restart. Default: false.',
+    true,
+  ),
+  remembersPlace: setting(
+    z.boolean(),
+    'Whether minimal programs report their last place after a restart, even if the robot was carried. Default: false.',
+    true,
+  ),
+  makesWay: setting(
+    z.boolean(),
+    'Whether robots move aside before they rest, which takes no time. Default: false.',
+    true,
+  ),
+  anonymous: setting(
+    z.boolean(),
+    'Simulates identical robots, which are assigned slots at run time. A few slots stay free for robots that lose their disks. Default: false.',
+    true,
+  ),
+  radio: setting(
+    z.enum(TIMING_PROFILES),
+    'The radio or network to simulate. Default: lan.',
+    'hc12',
+  ),
   links: linksSchema,
   stalls: stallsSchema,
   copiesPerSecond: count(
@@ -179,38 +147,28 @@ const settings = {
     LIMITS.copiesPerSecond,
     2000,
   ),
-  timing: swarmSchema.shape.timing.meta({
-    description:
-      "A timing profile, or a profile with individual overrides. By default, the radio's profile is used.",
-    examples: ['lan', { profile: 'lan', leaseMs: 3000 }],
-  }),
+  timing: described(
+    swarmSchema.shape.timing,
+    "A timing profile, or a profile with individual overrides. By default, the radio's profile is used.",
+    'lan',
+    { profile: 'lan', leaseMs: 3000 },
+  ),
   zones: count('The number of independent zones. Default: 1.', 1, LIMITS.zones, 1),
-  for: span('The duration of the run in simulated time. Default: 10m.', '10m').optional(),
-  speed: z
-    .number()
-    .positive()
-    .max(LIMITS.speed)
-    .optional()
-    .meta({
-      description:
-        'Robots drive, drain and charge this many times faster than real ones. Default: 60.',
-      examples: [60],
-    }),
-  bodies: z
-    .strictObject({
-      work: span(
-        'The working time from chargeTo down to requestBelow. Default: 90m.',
-        '8h',
-      ).optional(),
-      charge: span(
-        'The time to charge from requestBelow to chargeTo. Default: 30m.',
-        '25m',
-      ).optional(),
-      drive: span('The time to drive from the work area to a pad. Default: 30s.', '1m').optional(),
+  for: span('The duration of the run in simulated time. Default: 10m.', '10m'),
+  speed: setting(
+    z.number().positive().max(LIMITS.speed),
+    'Robots drive, drain and charge this many times faster than real ones. Default: 60.',
+    60,
+  ),
+  bodies: setting(
+    z.strictObject({
+      work: span('The working time from chargeTo down to requestBelow. Default: 90m.', '8h'),
+      charge: span('The time to charge from requestBelow to chargeTo. Default: 30m.', '25m'),
+      drive: span('The time to drive from the work area to a pad. Default: 30s.', '1m'),
       near: span(
         'The time to drive from the waiting position to a pad. By default, robots wait in the work area, so this equals drive.',
         '10s',
-      ).optional(),
+      ),
       rest: probability(
         'The power that an idle robot draws, as a fraction of its working power. Default: 0.1.',
         0.5,
@@ -219,58 +177,45 @@ const settings = {
         'The maximum fraction by which the working time varies between robots. Default: 0.',
         0.5,
       ).optional(),
-    })
-    .optional()
-    .meta({
-      description:
-        'The battery and travel times of the robots. By default, they match roost demo, and each robot is up to 20 % faster or slower.',
-      examples: [{ work: '8h', charge: '25m', differ: 0.5 }],
     }),
-  drift: z
-    .number()
-    .min(0)
-    .max(LIMITS.drift)
-    .optional()
-    .meta({
-      description: 'The maximum clock drift, as a fraction. By default, it equals timing.drift.',
-      examples: [0.001],
-    }),
+    'The battery and travel times of the robots. By default, they match roost demo, and each robot is up to 20 % faster or slower.',
+    { work: '8h', charge: '25m', differ: 0.5 },
+  ),
+  drift: setting(
+    z.number().min(0).max(LIMITS.drift),
+    'The maximum clock drift, as a fraction. By default, it equals timing.drift.',
+    0.001,
+  ),
   charging: withStatedBattery(swarmSchema.shape.charging),
   ...fleetSettings,
   queue: swarmSchema.shape.queue,
   faults,
-  gains: z
-    .array(gain)
-    .optional()
-    .meta({
-      description: 'Changes the signal strength between two members, in one direction.',
-      examples: [[{ from: 'r1', to: 'r3', gainDb: -20 }]],
-    }),
-  hidden: z
-    .array(
+  gains: setting(
+    z.array(gain),
+    'Changes the signal strength between two members, in one direction.',
+    [{ from: 'r1', to: 'r3', gainDb: -20 }],
+  ),
+  hidden: setting(
+    z.array(
       z
         .array(member('A member ID.'))
         .min(2)
         .meta({ examples: [['r1', 'r3']] }),
-    )
-    .optional()
-    .meta({
-      description: 'Groups of members that are out of radio range of each other.',
-      examples: [[['r1', 'r3']]],
+    ),
+    'Groups of members that are out of radio range of each other.',
+    [['r1', 'r3']],
+  ),
+  expect: setting(
+    z.strictObject({
+      promise: described(
+        z.enum(GUARANTEE_NAMES),
+        'The guarantee that the run is expected to violate.',
+        'S1',
+      ),
     }),
-  expect: z
-    .strictObject({
-      promise: z.enum(GUARANTEE_NAMES).meta({
-        description: 'The guarantee that the run is expected to violate.',
-        examples: ['S1'],
-      }),
-    })
-    .optional()
-    .meta({
-      description:
-        'Records that this run is known to violate a guarantee, for example to test a deliberate bug.',
-      examples: [{ promise: 'S1' }],
-    }),
+    'Records that this run is known to violate a guarantee, for example to test a deliberate bug.',
+    { promise: 'S1' },
+  ),
 };
 
 const SCRIPT = {

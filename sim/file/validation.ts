@@ -4,7 +4,7 @@
  */
 
 import type * as z from 'zod';
-import type { Finding, Path } from '../../firmware/config/index.ts';
+import type { Path } from '../../firmware/config/index.ts';
 import {
   timingWith,
   validateCharging,
@@ -13,21 +13,20 @@ import {
 } from '../../firmware/config/index.ts';
 import { parseTime } from '../../src/common/duration.ts';
 import { plural } from '../../src/common/format.ts';
+import type { Issue } from '../../src/common/json.ts';
 import { MAX_PADS, robotsAccept, type Timing } from '../../src/protocol/index.ts';
 import { FAULT_NAMES, FAULTS, type ScenarioEvent } from '../faults/faults.ts';
 import { scenarioWith } from '../scenario/defaults.ts';
 import { type MemberCounts, slowestRadio } from '../scenario/scenario.ts';
 import {
-  type ValidationIssue,
   validateLinks,
   validateScriptMembers,
   validateScriptOrder,
 } from '../scenario/validation.ts';
 import { undockMsOf } from '../world/pace.ts';
 import { validateFleet } from './fleet.ts';
-import { validateFurtherLinks } from './links.ts';
+import { validateFurtherLinks, validateStalls } from './radios.ts';
 import { type ScenarioFile, scenarioShape } from './schema.ts';
-import { validateStalls } from './stalls.ts';
 
 type Key = keyof typeof scenarioShape.shape;
 type Part<K extends Key> = z.output<(typeof scenarioShape.shape)[K]>;
@@ -38,8 +37,10 @@ const DEFAULTS = scenarioWith();
 export function validateScenario(
   value: unknown,
   script: readonly (ScenarioEvent | null)[],
-): Finding[] {
+): Issue[] {
   const members = membersIn(value);
+  const radio = given(value, 'radio', DEFAULTS.radio);
+  const [links, stalls] = [given(value, 'links', []), given(value, 'stalls', 'none')];
   const found = [
     ...validateScriptOrder(script, members, forMsIn(value)),
     ...validateScriptZones(value, script.length),
@@ -55,9 +56,9 @@ export function validateScenario(
     found.push(...validateLinks({ gains, hidden }, members));
   }
   return [
-    ...found.map(findingOf),
-    ...linkFindings(value, script),
-    ...stallFindings(value),
+    ...found,
+    ...(radio && links ? validateFurtherLinks([radio, ...links], script) : []),
+    ...(radio && stalls ? validateStalls(stalls, radio) : []),
     ...validateTiming(value),
     ...validateCharging(value, robotLevelPaths(value)),
   ];
@@ -111,22 +112,22 @@ function forMsIn(value: unknown): number | null {
   return text === null ? null : parseTime(text);
 }
 
-function validatePadCount({ pads, corridors = 0 }: MemberCounts): ValidationIssue[] {
+function validatePadCount({ pads, corridors = 0 }: MemberCounts): Issue[] {
   if (pads + corridors <= MAX_PADS) return [];
   const what = `${plural(pads, 'pad')} and ${plural(corridors, 'corridor')} are too many for one zone`;
   const fix = `use at most ${MAX_PADS} in total`;
-  return [{ path: ['corridors'], also: ['pads'], what, fix }];
+  return [{ path: ['corridors'], also: [['pads']], what, fix }];
 }
 
-function validateScriptZones(value: unknown, events: number): ValidationIssue[] {
+function validateScriptZones(value: unknown, events: number): Issue[] {
   const zones = given(value, 'zones', DEFAULTS.zones);
   if (zones === null || zones === 1 || events === 0) return [];
   const what = `a script requires a single zone, but there are ${zones} zones`;
   const fix = 'set zones: 1, or remove the script';
-  return [{ path: ['zones'], also: ['script'], what, fix }];
+  return [{ path: ['zones'], also: [['script']], what, fix }];
 }
 
-function validateLateRobots(value: unknown): ValidationIssue[] {
+function validateLateRobots(value: unknown): Issue[] {
   const robots = given(value, 'robots', DEFAULTS.robots);
   const late = given(value, 'late', 0);
   const visitors = given(value, 'visitors', 0);
@@ -134,14 +135,14 @@ function validateLateRobots(value: unknown): ValidationIssue[] {
   if (visitors > 0) {
     const what = `no robot can be the leader, because late (${late}) and visitors (${visitors}) leave no voting member among ${plural(robots, 'robot')}`;
     const fix = `reduce late and visitors to at most ${robots - 1} in total`;
-    return [{ path: ['visitors'], also: ['late', 'robots'], what, fix }];
+    return [{ path: ['visitors'], also: [['late'], ['robots']], what, fix }];
   }
   const what = `the swarm would start without members, because late (${late}) is not less than robots (${robots})`;
-  return [{ path: ['late'], also: ['robots'], what, fix: `set late to ${robots - 1} or less` }];
+  return [{ path: ['late'], also: [['robots']], what, fix: `set late to ${robots - 1} or less` }];
 }
 
 /** Identical robots have no names, so they cannot be added later or visit from another zone. */
-function validateAnonymous(value: unknown): ValidationIssue[] {
+function validateAnonymous(value: unknown): Issue[] {
   if (!given(value, 'anonymous', false)) return [];
   const faults = [given(value, 'faults', []) ?? []].flat();
   const named = [
@@ -151,22 +152,10 @@ function validateAnonymous(value: unknown): ValidationIssue[] {
   if (named.length === 0) return [];
   const what = `anonymous cannot be combined with ${named.join(' and ')}, because identical robots have no fixed IDs`;
   const fix = `remove either anonymous or ${named.join(' and ')}`;
-  return [{ path: ['anonymous'], also: ['late', 'visitors', 'faults'], what, fix }];
+  return [{ path: ['anonymous'], also: [['late'], ['visitors'], ['faults']], what, fix }];
 }
 
-function linkFindings(value: unknown, script: readonly (ScenarioEvent | null)[]): Finding[] {
-  const radio = given(value, 'radio', DEFAULTS.radio);
-  const links = given(value, 'links', []);
-  return radio === null || links === null ? [] : validateFurtherLinks([radio, ...links], script);
-}
-
-function stallFindings(value: unknown): Finding[] {
-  const radio = given(value, 'radio', DEFAULTS.radio);
-  const stalls = given(value, 'stalls', 'none');
-  return radio === null || stalls === null ? [] : validateStalls(stalls, radio);
-}
-
-function validateTiming(value: unknown): Finding[] {
+function validateTiming(value: unknown): Issue[] {
   const radio = given(value, 'radio', DEFAULTS.radio);
   const speed = given(value, 'speed', DEFAULTS.speed);
   const links = given(value, 'links', []) ?? [];
@@ -187,8 +176,4 @@ function slowestUndock(value: unknown, speed: number, corridors: number) {
   );
   const all = [undock(given(value, 'leave', ''), ['leave']), ...own];
   return all.reduce((slowest, one) => (one.undockMs > slowest.undockMs ? one : slowest));
-}
-
-function findingOf({ path, also, what, fix }: ValidationIssue): Finding {
-  return { path, also: also.map((key) => [key]), what, fix };
 }

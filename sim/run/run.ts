@@ -11,31 +11,38 @@ import type { Observer } from '../world/observer.ts';
 import { type Outcomes, sumOutcomes } from '../world/outcomes.ts';
 import { Schedule } from '../world/schedule.ts';
 import type { Swarm } from '../world/swarm.ts';
-import { type Wear, wearOf, worstWear } from '../world/wear.ts';
-import type { RunOptions } from './options.ts';
+import { NO_WEAR, type Wear, wearOf, worstWear } from '../world/wear.ts';
+import type { RunOptions } from './zone.ts';
 import { makeZone, type Zone } from './zone.ts';
 
-export interface RunResult {
-  readonly failure: Failure | null;
-  readonly outcomes: Outcomes;
+/** What is counted alike for a zone, a run and a campaign. */
+export interface RunCounts {
+  /** How often a check let a run continue, by the name of the exception. */
   readonly exceptions: ExceptionCounts;
-  readonly situations: ExceptionCounts;
-  readonly disk: Wear;
-  readonly simulatedMs: number;
+  /** The same counts without the retries within one situation. Older releases' summaries lack them. */
+  readonly situations?: ExceptionCounts;
   readonly entries: number;
   /** By kind. */
   readonly frames: Readonly<Record<string, number>>;
-  /** Without beats, renewals, elections and joining. */
+  /** Frames spent on entries: no beats, renewals, elections or joining. */
   readonly entryFrames: number;
+  readonly disk: Wear;
   readonly deliveries: number;
-  /** Scheduled events that have run. */
-  readonly eventCount: number;
   readonly sometimes: SometimesCounts;
+  /** How often robots changed their state, for example by `waiting>approaching`. */
   readonly transitions: Readonly<Record<string, number>>;
   /** Longest time from a heal to the next admission (L3), milliseconds. */
   readonly worstResumptionMs: number;
   /** Most overtakings of one request (L2). */
   readonly worstOvertaking: number;
+}
+
+export interface RunResult extends Required<RunCounts> {
+  readonly failure: Failure | null;
+  readonly outcomes: Outcomes;
+  readonly simulatedMs: number;
+  /** Scheduled events that have run. */
+  readonly eventCount: number;
   /** 16 hexadecimal digits. */
   readonly traceHash: string;
 }
@@ -104,35 +111,32 @@ function resultOf({ swarm, tally, sometimes, checks, digest }: Zone): RunResult 
 
 /** Combines the results of a run's zones, given in order. */
 export function combineResults(zones: readonly RunResult[]): RunResult {
-  const sum = (of: (zone: RunResult) => number): number =>
-    zones.reduce((total, zone) => total + of(zone), 0);
-  const max = (of: (zone: RunResult) => number): number => Math.max(...zones.map(of));
   return {
     failure: firstOf(zones),
     outcomes: sumOutcomes(zones.map(({ outcomes }) => outcomes)),
-    exceptions: sumCounts(
-      EXCEPTIONS,
-      zones.map(({ exceptions }) => exceptions),
-    ),
-    situations: sumCounts(
-      EXCEPTIONS,
-      zones.map(({ situations }) => situations),
-    ),
-    disk: worstWear(zones.map(({ disk }) => disk)),
+    ...combineCounts(zones),
     simulatedMs: Math.min(...zones.map(({ simulatedMs }) => simulatedMs)),
-    entries: sum(({ entries }) => entries),
-    frames: sumByKey(zones.map(({ frames }) => frames)),
-    entryFrames: sum(({ entryFrames }) => entryFrames),
-    deliveries: sum(({ deliveries }) => deliveries),
-    eventCount: sum(({ eventCount }) => eventCount),
-    sometimes: sumCounts(
-      SOMETIMES,
-      zones.map(({ sometimes }) => sometimes),
-    ),
-    transitions: sumByKey(zones.map(({ transitions }) => transitions)),
-    worstResumptionMs: max(({ worstResumptionMs }) => worstResumptionMs),
-    worstOvertaking: max(({ worstOvertaking }) => worstOvertaking),
+    eventCount: zones.reduce((total, { eventCount }) => total + eventCount, 0),
     traceHash: zones.map(({ traceHash }) => traceHash).reduce(joined),
+  };
+}
+
+export function combineCounts(parts: readonly RunCounts[]): Required<RunCounts> {
+  const all = <Key extends keyof RunCounts>(key: Key) => parts.map((part) => part[key]);
+  const sum = (counts: number[]): number => counts.reduce((total, count) => total + count, 0);
+  const situations = parts.map((part) => part.situations ?? part.exceptions);
+  return {
+    exceptions: sumCounts(EXCEPTIONS, all('exceptions')),
+    situations: sumCounts(EXCEPTIONS, situations),
+    entries: sum(all('entries')),
+    frames: sumByKey(all('frames')),
+    entryFrames: sum(all('entryFrames')),
+    disk: worstWear([NO_WEAR, ...all('disk')]),
+    deliveries: sum(all('deliveries')),
+    sometimes: sumCounts(SOMETIMES, all('sometimes')),
+    transitions: sumByKey(all('transitions')),
+    worstResumptionMs: Math.max(0, ...all('worstResumptionMs')),
+    worstOvertaking: Math.max(0, ...all('worstOvertaking')),
   };
 }
 

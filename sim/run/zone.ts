@@ -3,6 +3,7 @@
 import { memberIds } from '../../src/protocol/index.ts';
 import type { RadioProfile } from '../../src/radio/profile.ts';
 import { RADIO_PROFILES } from '../../src/radio/profiles.ts';
+import type { Crypto } from '../../src/wire/crypto.ts';
 import { CALM, type Impairments } from '../air/impairments.ts';
 import { AtMostOnceDelivery } from '../checks/at-most-once.ts';
 import { type Checks, installChecks } from '../checks/checks.ts';
@@ -29,11 +30,26 @@ import {
   timingNumbers,
 } from '../scenario/scenario.ts';
 import { TraceDigest } from '../world/digest.ts';
+import type { Observer } from '../world/observer.ts';
 import { finalizeHash, mixHash } from '../world/random-stream.ts';
 import type { Schedule } from '../world/schedule.ts';
 import { Swarm } from '../world/swarm.ts';
-import type { RunOptions } from './options.ts';
 import { Tally } from './tally.ts';
+
+/** The options of a run that are not part of its scenario. */
+export interface RunOptions {
+  readonly crypto: Crypto;
+  /**
+   * Members trace every frame that they send, receive or drop, and all else that a replay needs.
+   */
+  readonly traceFrames?: boolean;
+  /** The Roost version, for traces. */
+  readonly version?: string;
+  /** Receives each random decision, in order. Together they are a script of the run. */
+  readonly onDecision?: (event: ScenarioEvent) => void;
+  /** Creates additional observers for each zone's swarm. */
+  readonly observe?: (swarm: Swarm) => readonly Observer[];
+}
 
 export interface Zone {
   readonly swarm: Swarm;
@@ -71,42 +87,13 @@ export function makeZone(
     log,
   });
   const swarm = new Swarm(schedule, options.crypto, ledger, {
+    ...scenario,
     seed,
     zone: scenario.zone ?? `z${number + 1}`,
-    robots: scenario.robots,
-    late: scenario.late,
-    visitors: scenario.visitors,
-    pads: scenario.pads,
-    roster: scenario.roster,
-    corridors: scenario.corridors,
-    guard: scenario.guard,
-    padSensors: scenario.padSensors,
-    padRelays: scenario.padRelays,
-    minimalPrograms: scenario.minimalPrograms,
-    makesWay: scenario.makesWay,
-    remembersPlace: scenario.remembersPlace,
-    program: scenario.program,
-    helpMs: scenario.helpMs,
-    anonymous: scenario.anonymous,
     radio: linkOf(scenario.radio, scenario),
     links: scenario.links?.map((radio) => linkOf(radio, scenario)) ?? [],
-    gateway: scenario.gateway,
     timing: timingNumbers(scenario),
-    drift: scenario.drift,
-    speed: scenario.speed,
-    bodies: scenario.bodies,
     imperfectBodies: hasImperfectBodies(scenario),
-    charging: scenario.charging,
-    schedule: scenario.schedule,
-    startMinute: scenario.startMinute,
-    leaveMs: scenario.leaveMs,
-    jobs: scenario.jobs,
-    battery: scenario.battery,
-    padRates: scenario.padRates,
-    rescueMs: scenario.rescueMs,
-    rescuePercent: scenario.rescuePercent,
-    fleet: scenario.fleet,
-    maxOvertakes: scenario.maxOvertakes,
     diskMs: DISK_MS,
     traceFrames: options.traceFrames ?? false,
     version: options.version ?? 'unknown',

@@ -33,4 +33,7 @@ export const TOPICS = {
 
 export type Topic = keyof typeof TOPICS;
 
-export { MEDIA } from './baselines/medium.ts';
+/** broadcast: one frame reaches all stations. unicast: each receiver needs a separate frame. */
+export const MEDIA = ['broadcast', 'unicast'] as const;
+
+export type Medium = (typeof MEDIA)[number];

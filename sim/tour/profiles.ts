@@ -3,8 +3,7 @@ import type { Timing } from '../../src/protocol/index.ts';
 import type { RadioProfile, SharedProfile, SwitchedProfile } from '../../src/radio/profile.ts';
 import { RADIO_PROFILES } from '../../src/radio/profiles.ts';
 import { LAN_TIMING, timingOfRadio } from '../../src/radio/timing.ts';
-import type { Medium } from './baselines/medium.ts';
-import type { ProfileName } from './names.ts';
+import type { Medium, ProfileName } from './names.ts';
 
 export interface Profile {
   readonly name: string;

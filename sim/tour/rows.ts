@@ -1,5 +1,5 @@
 /** A comparison's results per algorithm: the data of `roost compare --json` and of the report. */
-import type { Medium } from './baselines/medium.ts';
+import type { Medium } from './names.ts';
 
 /** The faults that are injected, one at a time, while a robot is on the pad. */
 export const INJECTED_FAULTS = {
@@ -29,12 +29,17 @@ export interface Outcome extends Verdict {
   readonly strike: InjectedFault;
 }
 
-/** Null means that a value could not be measured, because no robot entered the pad. */
-export interface ExclusionRow {
+/** What one algorithm was measured with. */
+export interface ComparedRow {
   readonly algorithm: string;
   readonly robots: number;
   readonly medium: Medium;
   readonly profile: string;
+  readonly outcomes: readonly (Verdict & { readonly strike: string })[];
+}
+
+/** Null means that a value could not be measured, because no robot entered the pad. */
+export interface ExclusionRow extends ComparedRow {
   /** Under full load, excluding heartbeats, renewals and elections. */
   readonly framesPerEntry: number | null;
   readonly bytesPerEntry: number | null;
@@ -102,11 +107,7 @@ export interface ElectionOutcome extends Verdict {
   readonly strike: ElectionFault;
 }
 
-export interface ElectionRow {
-  readonly algorithm: string;
-  readonly robots: number;
-  readonly medium: Medium;
-  readonly profile: string;
+export interface ElectionRow extends ComparedRow {
   /**
    * The median from the leader's crash until all live robots agree. Null if any election failed.
    */

@@ -1,7 +1,8 @@
 /** The text tables of `roost compare`. docs/algorithms/tour.md contains the same output. */
 import { type Cell, columns, threeDigits } from '../report/columns.ts';
 import type { Profile } from './profiles.ts';
-import type { ExclusionRow, Verdict } from './rows.ts';
+import type { ExclusionRow } from './rows.ts';
+import { type ComparedRow } from './rows.ts';
 
 /** Formats a duration with a suitable unit. */
 export function timeText(ms: number | null): Cell {
@@ -51,17 +52,12 @@ export function paceTable(rows: readonly ExclusionRow[]): string {
   );
 }
 
-interface FaultRow {
-  readonly algorithm: string;
-  readonly outcomes: readonly ({ readonly strike: string } & Verdict)[];
-}
-
 /**
  * Each algorithm's recovery time under each fault, or how it failed. `meanings` describes the
  * faults.
  */
 export function faultTable(
-  rows: readonly FaultRow[],
+  rows: readonly ComparedRow[],
   meanings: Readonly<Record<string, string>>,
 ): string {
   const faults = rows[0]!.outcomes.map(({ strike }) => strike);

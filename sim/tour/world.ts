@@ -4,10 +4,10 @@ import { DecisionLedger } from '../faults/ledger.ts';
 import { Schedule } from '../world/schedule.ts';
 import type { Contender } from './baselines/exclusion/contenders.ts';
 import { frameMsOn } from './baselines/frame.ts';
-import type { Medium } from './baselines/medium.ts';
 import type { World } from './baselines/processes.ts';
 import { CrossTraffic } from './cross-traffic.ts';
 import { ExclusionRun, type Workload } from './exclusion/exclusion-run.ts';
+import type { Medium } from './names.ts';
 import { type Profile, timingAt } from './profiles.ts';
 
 export interface RunSetup {

@@ -29,3 +29,11 @@ export interface Network<Message extends AnyMessage> {
 export interface Process<Message extends AnyMessage> {
   receive(from: number, message: Message): void;
 }
+
+/** Observes a group's sends and deliveries, for space-time diagrams. */
+export interface MessageObserver {
+  /** A station hands a message to its radio. `message` is an id that is unique in the run. */
+  onSend(from: number, kind: string, message: string): void;
+  /** The message reaches one of its addressees. */
+  onDeliver(to: number, message: string): void;
+}

@@ -11,6 +11,7 @@ import type { DecisionSource } from '../../air/decisions.ts';
 import { NO_TRAFFIC, withFrame } from '../../air/traffic.ts';
 import { RandomStream } from '../../world/random-stream.ts';
 import type { Schedule } from '../../world/schedule.ts';
+import type { Medium } from '../names.ts';
 import {
   addressOf,
   type DecodedFrame,
@@ -20,9 +21,7 @@ import {
   isFor,
 } from './frame.ts';
 import { ACKNOWLEDGEMENT, Link } from './link.ts';
-import type { Medium } from './medium.ts';
-import type { MessageObserver } from './message-observer.ts';
-import type { AnyMessage, Network, Process } from './network.ts';
+import type { AnyMessage, MessageObserver, Network, Process } from './network.ts';
 import { staggerAnswers } from './turns.ts';
 
 /** The simulated environment of a group. */

@@ -12,7 +12,7 @@ import { scenarioWith } from '../../scenario/defaults.ts';
 import type { BodyOwner, SimulatedBody } from '../../world/body.ts';
 import { Swarm } from '../../world/swarm.ts';
 import type { SwarmOptions } from '../../world/swarm-options.ts';
-import type { MessageObserver } from './message-observer.ts';
+import type { MessageObserver } from './network.ts';
 import type { World } from './processes.ts';
 
 /** A body that moves instantly and whose battery level is set from outside. */

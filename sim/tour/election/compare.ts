@@ -2,10 +2,10 @@
 import { median } from '../../../src/common/median.ts';
 import type { Candidate } from '../baselines/election/candidates.ts';
 import type { RingOrder } from '../baselines/election/watch.ts';
-import type { Medium } from '../baselines/medium.ts';
 import type { Comparison } from '../exclusion/compare.ts';
 import { FAULT_GROUP_SIZE } from '../exclusion/faults.ts';
 import type { Theory } from '../exclusion/theory.ts';
+import type { Medium } from '../names.ts';
 import type { ElectionRow } from '../rows.ts';
 import type { RunSetup } from '../world.ts';
 import { type ElectionRun, startElectionRun, TIMEOUT_BEATS, worstOrder } from './election-run.ts';

@@ -2,8 +2,7 @@
  * Tracks each robot's leader, and checks agreement and safety in the same way for all algorithms.
  */
 import type { Candidate } from '../baselines/election/candidates.ts';
-import type { Leadership } from '../baselines/election/election.ts';
-import type { ElectionGroup, ElectionWorld } from '../baselines/election/group.ts';
+import type { ElectionGroup, ElectionWorld, Leadership } from '../baselines/election/election.ts';
 
 export class LeadershipTracker {
   readonly group: ElectionGroup;

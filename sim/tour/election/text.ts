@@ -10,7 +10,7 @@ export function electionText(profile: Profile, rows: readonly ElectionRow[]): st
   const { struckRobots } = usual[0]!;
   const parts = [
     `${headline(profile, usual[0]!)}\nCost of electing a new leader after the leader crashes:`,
-    costTable(usual),
+    electionTable(usual),
     `Time until all members agree on a leader after a fault (${struckRobots} members):\n${faultTable(usual, ELECTION_FAULTS)}`,
   ];
   if (usual.length < rows.length)
@@ -21,7 +21,7 @@ export function electionText(profile: Profile, rows: readonly ElectionRow[]): st
   return `${parts.join('\n\n')}\n`;
 }
 
-function costTable(rows: readonly ElectionRow[]): string {
+function electionTable(rows: readonly ElectionRow[]): string {
   return columns(
     ['algorithm', 'frames', 'max frames', 'theory', 'formula', 'time', 'max time'],
     rows.map((row) => [

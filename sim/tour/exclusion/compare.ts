@@ -3,7 +3,7 @@
 import { median } from '../../../src/common/median.ts';
 import { RandomStream } from '../../world/random-stream.ts';
 import type { Contender } from '../baselines/exclusion/contenders.ts';
-import type { Medium } from '../baselines/medium.ts';
+import type { Medium } from '../names.ts';
 import type { Profile } from '../profiles.ts';
 import { timingAt } from '../profiles.ts';
 import type { Churn, ExclusionRow } from '../rows.ts';

@@ -2,7 +2,7 @@
 
 import { RandomStream } from '../../world/random-stream.ts';
 import type { Contender } from '../baselines/exclusion/contenders.ts';
-import type { ExclusionGroup } from '../baselines/exclusion/group.ts';
+import type { ExclusionGroup } from '../baselines/exclusion/exclusion.ts';
 import type { World } from '../baselines/processes.ts';
 
 export interface Admission {

@@ -5,7 +5,7 @@
 
 import { quorumOf } from '../baselines/exclusion/quorums.ts';
 import { parentOf } from '../baselines/exclusion/raymond.ts';
-import type { Medium } from '../baselines/medium.ts';
+import type { Medium } from '../names.ts';
 
 export interface Theory {
   readonly formula: string;

@@ -9,8 +9,14 @@ import { Processes } from '../processes.ts';
 import { roostSwarm } from '../roost-swarm.ts';
 import { bully } from './bully.ts';
 import { changRoberts } from './chang-roberts.ts';
-import type { Disk, ElectionAlgorithm, ElectionContext } from './election.ts';
-import type { ElectionGroup, ElectionWorld, LeaderListener } from './group.ts';
+import type {
+  Disk,
+  ElectionAlgorithm,
+  ElectionContext,
+  ElectionGroup,
+  ElectionWorld,
+  LeaderListener,
+} from './election.ts';
 import { itaiRodeh } from './itai-rodeh.ts';
 import { raft } from './raft.ts';
 import { Ring } from './ring.ts';

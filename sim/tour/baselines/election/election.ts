@@ -5,8 +5,11 @@
  * handlers are in `receive`.
  */
 import type { Timing } from '../../../../src/protocol/index.ts';
+import type { Air } from '../../../air/air.ts';
 import type { AnyMessage, Network, Process } from '../network.ts';
+import type { World } from '../processes.ts';
 import type { Ring } from './ring.ts';
+import type { RingOrder } from './watch.ts';
 
 /** A robot's belief about the leader. */
 export interface Leadership {
@@ -57,3 +60,27 @@ export interface ElectionAlgorithm<Message extends AnyMessage = AnyMessage> {
   /** Creates one robot's process. */
   start(network: Network<Message>, context: ElectionContext): Election<Message>;
 }
+
+export interface ElectionWorld extends World {
+  /** Used by ring algorithms and by those with an external failure detector. */
+  readonly order: RingOrder;
+}
+
+/**
+ * A common interface for a group that elects a leader, so that textbook algorithms and Roost get
+ * the same measurements and faults.
+ */
+export interface ElectionGroup {
+  /** Stations 0 .. robots - 1 are the robots, and the next one is the pad. */
+  readonly air: Air;
+  /** Election frames so far. Heartbeats do not count, except one that announces a new leader. */
+  readonly frames: number;
+  crash(robot: number): void;
+  /** Restarts a crashed robot. Only its disk survives. */
+  start(robot: number): void;
+  freeze(robot: number): void;
+  thaw(robot: number): void;
+}
+
+/** Called as soon as a robot adopts a leader. */
+export type LeaderListener = (robot: number, leadership: Leadership) => void;

@@ -7,7 +7,7 @@
  */
 import { hear, START, tick } from '../../../run/lamport.ts';
 import type { ExclusionAlgorithm } from './exclusion.ts';
-import { isBefore, type Timestamp } from './timestamp.ts';
+import { isBefore, type Timestamp } from './exclusion.ts';
 
 type Message =
   | readonly ['request', time: number]

@@ -7,8 +7,8 @@
  * votes.
  */
 import type { ExclusionAlgorithm } from './exclusion.ts';
+import { isBefore, type Timestamp } from './exclusion.ts';
 import { quorumOf } from './quorums.ts';
-import { isBefore, type Timestamp } from './timestamp.ts';
 
 /** `time` identifies the request, because an INQUIRE may arrive after that has been served. */
 type Message = readonly [

@@ -7,7 +7,7 @@
  * replies.
  */
 import type { ExclusionAlgorithm } from './exclusion.ts';
-import { isBefore, type Timestamp } from './timestamp.ts';
+import { isBefore, type Timestamp } from './exclusion.ts';
 
 type Message = readonly ['request', time: number] | readonly ['reply'];
 

@@ -9,7 +9,7 @@ import type { Swarm } from '../../../world/swarm.ts';
 import type { SwarmOptions } from '../../../world/swarm-options.ts';
 import type { World } from '../processes.ts';
 import { FULL, roostSwarm } from '../roost-swarm.ts';
-import type { ExclusionGroup, PadListener } from './group.ts';
+import type { ExclusionGroup, PadListener } from './exclusion.ts';
 
 const EMPTY = 10;
 

@@ -3,8 +3,7 @@
 import { NO_TRAFFIC } from '../../../air/traffic.ts';
 import type { AnyMessage } from '../network.ts';
 import { Processes, type World } from '../processes.ts';
-import type { Exclusion, ExclusionAlgorithm } from './exclusion.ts';
-import type { ExclusionGroup, PadListener } from './group.ts';
+import type { Exclusion, ExclusionAlgorithm, ExclusionGroup, PadListener } from './exclusion.ts';
 
 export function textbookGroup<Message extends AnyMessage>(
   { kinds, answered, start, startPad }: ExclusionAlgorithm<Message>,
