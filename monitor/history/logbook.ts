@@ -14,8 +14,7 @@ import {
 } from '../../src/runtime/logbook-text.ts';
 import { waitText } from '../../src/runtime/reason-text.ts';
 import { PROGRAM_CODES } from '../../src/runtime/software.ts';
-import { parkedByText } from '../view/format.ts';
-import { gapText, isPartial, missedMs } from '../view/gaps.ts';
+import { gapText, isPartial, missedMs, parkedByText } from '../view/format.ts';
 import type { LogbookAnswer, LogbookEntry } from '../view/logbook.ts';
 import { memberOf, namesOf } from '../view/members.ts';
 import type { Severity, SwarmView } from '../view/view.ts';

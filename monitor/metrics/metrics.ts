@@ -13,9 +13,9 @@ import {
 import { ALARM_CODES } from '../../src/protocol/index.ts';
 import type { EventName } from '../../src/runtime/trace.ts';
 import { MONITOR_CODES } from '../view/alarm-records.ts';
-import { DROP_REASONS } from '../view/drops.ts';
 import { isPassive } from '../view/guards.ts';
 import type { Measurement, Telemetry } from '../view/telemetry.ts';
+import { DROP_REASONS } from '../view/telemetry.ts';
 import {
   ALARM_KINDS,
   type AlarmView,

@@ -12,13 +12,12 @@ import { AccessControl, AccessNotice, SignIn } from './access-control.tsx';
 import { Lazy } from './lazy.tsx';
 import { CONNECTING, type LiveStatus, NO_BROKER } from './live.ts';
 import type { Route, RouteName } from './route.ts';
-import type { Store } from './store.ts';
+import type { Store, ViewProps } from './store.ts';
 import { Moment } from './swarm/ages.tsx';
 import { SwarmView } from './swarm/swarm-view.tsx';
 import { tabTitle } from './tab-title.ts';
 import type { ThemeSwitch } from './theme.ts';
 import { clock } from './times.ts';
-import type { ViewProps } from './view-props.ts';
 
 const TITLES: Readonly<Record<RouteName, string>> = {
   swarm: 'Swarm',

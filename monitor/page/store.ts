@@ -147,3 +147,10 @@ async function readEvents({ body }: Response, listener: SocketListener): Promise
     }
   }
 }
+
+/** The props that the shell passes to each lazily loaded view. */
+export interface ViewProps {
+  readonly store: Store;
+  /** The part of the address after `?`. */
+  readonly query?: string;
+}

@@ -3,12 +3,13 @@
  * also works for commands that never arrive.
  */
 
+import type { JsonObject } from '../../src/common/json.ts';
 import { ORDER_NAMES } from '../../src/roles/index.ts';
 import { FLEET_MANAGER } from '../../src/runtime/logbook-text.ts';
 import { parseSignature } from '../../src/wire/command-signature.ts';
 import type { History } from '../history/history.ts';
-import * as read from '../ingest/fields.ts';
-import { type JsonBounds, type JsonFields, readJson } from '../ingest/json.ts';
+import { ID, LINE } from '../ingest/fields.ts';
+import { type JsonBounds, readJson } from '../ingest/json.ts';
 import { acknowledgedMember, isId } from '../ingest/topic.ts';
 import type { HistoryCommand } from '../view/wire.ts';
 
@@ -118,7 +119,7 @@ export class CommandLog {
     if (verb === undefined || !isId(id) || retained || this.isOwn(topic, payload)) return !reply;
     const fields = fieldsOf(payload);
     const parsed = reply ? null : this.options.parseCommand(verb, payload);
-    const transaction = read.text((parsed ?? fields).transaction) ?? '';
+    const transaction = LINE.read((parsed ?? fields).transaction) ?? '';
     const key = `${kind}/${id}/${verb}/${parseSignature(transaction)?.nonce ?? transaction}`;
     if (!reply)
       this.takeRequest(
@@ -126,7 +127,7 @@ export class CommandLog {
         { verb, member: id },
         fields,
         kind === 'pads',
-        read.text(parsed?.error),
+        LINE.read(parsed?.error),
       );
     else this.takeReply(key, { verb, member: id }, fields);
     return !reply;
@@ -136,7 +137,7 @@ export class CommandLog {
   takeAcknowledgment(topic: string, payload: Uint8Array): void {
     const member = acknowledgedMember(this.options.swarm, topic);
     if (member === null || this.isOwn(topic, payload)) return;
-    const by = read.text(fieldsOf(payload).by) ?? '';
+    const by = LINE.read(fieldsOf(payload).by) ?? '';
     this.end(this.begin({ verb: 'looked', member, by, reason: null }, { isPad: false }), ACCEPTED);
   }
 
@@ -157,18 +158,18 @@ export class CommandLog {
   private takeRequest(
     key: string,
     { verb, member: recipient }: Pick<Request, 'verb' | 'member'>,
-    fields: JsonFields,
+    fields: JsonObject,
     isPad: boolean,
     error: string | undefined,
   ): void {
-    const argument = read.text(fields.change ?? fields.zone);
+    const argument = LINE.read(fields.change ?? fields.zone);
     const [, how, subject] = (verb === 'member' && CHANGE.exec(argument ?? '')) || [];
     // A probe only asks whether a robot is running.
     if (how === 'probe') return;
     // A leader receives the commands about other members.
-    const pad = read.id(read.text(fields.pad)?.trim());
-    const member = pad ?? read.id(subject) ?? recipient;
-    const [by, reason] = [read.text(fields.by) ?? '', read.text(fields.reason) || null];
+    const pad = ID.read(LINE.read(fields.pad)?.trim());
+    const member = pad ?? ID.read(subject) ?? recipient;
+    const [by, reason] = [LINE.read(fields.by) ?? '', LINE.read(fields.reason) || null];
     const request = { verb, member, by, reason, ...(argument && { argument }) };
     const isRecent = ({ ageMs }: Exchange | Pending): boolean =>
       ageMs <= this.options.replyWithinMs;
@@ -177,7 +178,7 @@ export class CommandLog {
     const text = JSON.stringify(request);
     if (recent?.signedRequest === text) return;
     const row = this.begin(request, { isPad: isPad || pad !== undefined });
-    const signedRequest = parseSignature(read.text(fields.transaction)) ? text : undefined;
+    const signedRequest = parseSignature(LINE.read(fields.transaction)) ? text : undefined;
     if (recent?.earlyResult) {
       this.end(row, recent.earlyResult);
       this.exchanges.delete(key);
@@ -192,10 +193,10 @@ export class CommandLog {
   private takeReply(
     key: string,
     recipient: Pick<Request, 'verb' | 'member'>,
-    { status, error, code, transaction }: JsonFields,
+    { status, error, code, transaction }: JsonObject,
   ): void {
     if (status !== 'ok' && status !== 'error') return;
-    const refusal: Result = { outcome: 'refused', error: read.text(error) ?? 'no reason given' };
+    const refusal: Result = { outcome: 'refused', error: LINE.read(error) ?? 'no reason given' };
     const result = status === 'ok' ? ACCEPTED : refusal;
     const exchange = this.exchanges.get(key);
     if (code === 'stale-challenge') {
@@ -247,7 +248,7 @@ function indexOfAnswered(pending: readonly Pending[], { error }: Result): number
 }
 
 /** Empty for an invalid payload, whose refusal is still worth recording. */
-function fieldsOf(payload: Uint8Array): JsonFields {
+function fieldsOf(payload: Uint8Array): JsonObject {
   // Members accept a byte order mark, which some Windows tools add.
   const fields = readJson(payload[0] === 0xef ? payload.subarray(3) : payload, BOUNDS);
   return typeof fields === 'string' ? {} : fields;

@@ -1,6 +1,7 @@
 /** The monitor's own resource usage and status, published on `hub/health`. */
 
 import type { HistoryStatus } from '../history/history.ts';
+import { type MonitorPorts } from './ports.ts';
 
 interface Usage {
   /** The share of one core used since the previous sample. */
@@ -10,24 +11,18 @@ interface Usage {
 
 /** Converts cumulative CPU time into a share of one core. */
 export class UsageMeter {
-  private readonly usage: () => { readonly cpuMs: number; readonly memoryBytes: number };
-  private readonly wallMs: () => number;
+  private readonly ports: MonitorPorts;
   private last: { readonly cpuMs: number; readonly atMs: number } | null = null;
-  latest: Usage;
+  latest: Usage = { cpuShare: null, memoryBytes: 0 };
 
-  constructor(
-    usage: () => { readonly cpuMs: number; readonly memoryBytes: number },
-    wallMs: () => number,
-  ) {
-    this.usage = usage;
-    this.wallMs = wallMs;
-    this.latest = { cpuShare: null, memoryBytes: 0 };
+  constructor(ports: MonitorPorts) {
+    this.ports = ports;
     this.sample();
   }
 
   sample(): void {
-    const { cpuMs, memoryBytes } = this.usage();
-    const atMs = this.wallMs();
+    const { cpuMs, memoryBytes } = this.ports.usage();
+    const atMs = this.ports.wallMs();
     const tookMs = this.last === null ? 0 : atMs - this.last.atMs;
     const cpuShare =
       this.last === null || tookMs <= 0 ? null : round((cpuMs - this.last.cpuMs) / tookMs);

@@ -4,7 +4,7 @@
  */
 
 import { deflateSync, inflateSync } from 'node:zlib';
-import * as read from '../ingest/fields.ts';
+import { fields, TEXT, WHOLE } from '../../src/common/shape.ts';
 import { readJson } from '../ingest/json.ts';
 import { type LogbookReply, MAX_REPLY_BYTES, readLogbookReply } from './logbook-requests.ts';
 
@@ -13,6 +13,7 @@ const PAGE_CHARACTERS = 720;
 /** The pages are sent together, and Mosquitto queues 1,000 messages for a client by default. */
 const MAX_PAGES = 500;
 const MAX_REPLIES = 64;
+const PAGE = fields({ id: TEXT, page: WHOLE, pages: WHOLE, data: TEXT });
 
 /** `id` distinguishes the replies of several monitors, and those to repeated requests. */
 export function pagesOf(reply: LogbookReply, id: string): string[] {
@@ -46,11 +47,9 @@ export class ReplyCollector {
   }
 
   private takePage(payload: Uint8Array): LogbookReply | null {
-    const fields = readJson(payload, { bytes: 2048, depth: 1, values: 16 });
-    if (typeof fields === 'string') return null;
-    const { id, data } = fields;
-    const [page = MAX_PAGES, pages = 0] = [fields.page, fields.pages].map(read.count);
-    if (typeof id !== 'string' || typeof data !== 'string') return null;
+    const given = PAGE.read(readJson(payload, { bytes: 2048, depth: 1, values: 16 }));
+    if (given === undefined) return null;
+    const { id, page, pages, data } = given;
     if (page >= pages || pages > MAX_PAGES) return null;
     if (!this.partial.has(id) && this.partial.size >= MAX_REPLIES) return null;
     const received = this.partial.get(id) ?? new Map<number, string>();

@@ -3,9 +3,10 @@
  * the monitor locks its history file, and its page may listen only on another computer's loopback.
  */
 
-import * as read from '../ingest/fields.ts';
+import { fields, maybe, orNull, Shape, TEXT } from '../../src/common/shape.ts';
+import { ID, LINE, TIME } from '../ingest/fields.ts';
 import { readJson } from '../ingest/json.ts';
-import type { LogbookAnswer, LogbookEntry } from '../view/logbook.ts';
+import type { LogbookAnswer } from '../view/logbook.ts';
 
 export const MAX_PAGED_ENTRIES = 5000;
 export const MAX_REPLY_BYTES = 4 * 1024 * 1024;
@@ -34,34 +35,42 @@ export function logbookReplyTopic(swarm: string, client: string): string {
   return `${logbookRequestTopic(swarm)}/${client}`;
 }
 
+const REQUEST = fields({
+  client: ID,
+  member: ID,
+  lengthMs: TIME,
+  hub: new Shape((hub) => LINE.read(hub)),
+});
+
 /** Null if the request is invalid. */
 export function readLogbookRequest(payload: Uint8Array): LogbookRequest | null {
-  const fields = readJson(payload, { bytes: 1024, depth: 1, values: 16 });
-  if (typeof fields === 'string') return null;
-  const [client, member] = [read.id(fields.client), read.id(fields.member)];
-  const lengthMs = read.time(fields.lengthMs);
-  if (client === undefined || member === undefined || lengthMs === undefined) return null;
-  return { client, member, lengthMs, hub: read.text(fields.hub) };
+  return REQUEST.read(readJson(payload, { bytes: 1024, depth: 1, values: 16 })) ?? null;
 }
+
+const ENTRY = fields({
+  id: TEXT,
+  kind: TEXT,
+  severity: TEXT,
+  text: TEXT,
+  code: maybe(orNull(TEXT)),
+  atMs: TIME,
+  untilMs: orNull(TIME),
+});
 
 /** Null if the reply is invalid. Its texts still need escaping for a terminal. */
 export function readLogbookReply(payload: Uint8Array): LogbookReply | null {
-  const fields = readJson(payload, {
+  const reply = readJson(payload, {
     bytes: MAX_REPLY_BYTES,
     depth: 4,
     values: 40 * MAX_PAGED_ENTRIES,
   });
-  if (typeof fields === 'string') return null;
-  const { hub, entries, truncated, sinceMs } = fields;
-  if (typeof hub !== 'string' || !Array.isArray(entries) || !entries.every(isEntry)) return null;
-  return { hub, entries, truncated: truncated === true, sinceMs: read.time(sinceMs) ?? null };
-}
-
-function isEntry(value: unknown): value is LogbookEntry {
-  const { id, kind, severity, text, code, atMs, untilMs } = (value ?? {}) as LogbookEntry;
-  return (
-    [id, kind, severity, text, code ?? ''].every((field) => typeof field === 'string') &&
-    read.time(atMs) !== undefined &&
-    (untilMs === null || read.time(untilMs) !== undefined)
-  );
+  if (typeof reply === 'string') return null;
+  const { hub, entries, truncated, sinceMs } = reply;
+  if (
+    typeof hub !== 'string' ||
+    !Array.isArray(entries) ||
+    !entries.every((entry) => ENTRY.fits(entry))
+  )
+    return null;
+  return { hub, entries, truncated: truncated === true, sinceMs: TIME.read(sinceMs) ?? null };
 }

@@ -10,6 +10,7 @@ import { fixText } from '../../src/protocol/fix.ts';
 import type { CommandSender } from '../../src/runtime/command-sender.ts';
 import type { History } from '../history/history.ts';
 import type { Queries } from '../history/queries.ts';
+import { type Ingest } from '../ingest/ingest.ts';
 import { LostEvents } from '../ingest/lost-events.ts';
 import { whyOutdated } from '../view/alarm-actions.ts';
 import type { Measurement, Telemetry } from '../view/telemetry.ts';
@@ -29,14 +30,7 @@ import {
   MAX_PAGED_ENTRIES,
   readLogbookRequest,
 } from './logbook-requests.ts';
-import type {
-  FoldPort,
-  FrameDecoder,
-  IngestPort,
-  MonitorLink,
-  MonitorPorts,
-  NotifierPort,
-} from './ports.ts';
+import type { FoldPort, FrameDecoder, MonitorLink, MonitorPorts, NotifierPort } from './ports.ts';
 import { Recorder } from './recorder.ts';
 
 export interface MonitorOptions {
@@ -45,7 +39,7 @@ export interface MonitorOptions {
   /** Distinguishes several monitors in `hub/health`. */
   readonly name: string;
   readonly ports: MonitorPorts;
-  readonly ingest: IngestPort;
+  readonly ingest: Ingest;
   readonly fold: FoldPort;
   /** Null disables the history. */
   readonly history: History | null;
@@ -122,10 +116,7 @@ export class Monitor {
     this.radios = new Map(radios.map((radio) => [radio.topic, radio]));
     this.live = new LiveBroadcaster(options.commands);
     this.recorder = new Recorder({ history, zones, onEvent: (event) => this.live.event(event) });
-    this.meter = new UsageMeter(
-      () => ports.usage(),
-      () => ports.wallMs(),
-    );
+    this.meter = new UsageMeter(ports);
     this.lost = new LostEvents((text) => options.log.warn(text));
     this.commander = new Commander({
       swarm,

@@ -1,11 +1,8 @@
-/** The monitor's dependencies: a broker connection, a clock, timers, the ingest stage and the fold. */
+/** The monitor's dependencies: a broker connection, a clock, timers, the fold and the notifier. */
 
-import type { Fix } from '../../src/protocol/fix.ts';
-import type { PlannedCommand } from '../view/fold/caveats.ts';
-import type { Changes, Recollection, RecordedFold } from '../view/records.ts';
-import type { Measurement, Telemetry } from '../view/telemetry.ts';
-import type { AlarmView, MonitorView, SwarmView } from '../view/view.ts';
+import type { AlarmView, SwarmView } from '../view/view.ts';
 import type { HistoryFrame } from '../view/wire.ts';
+import { type SteadyFold } from './steady-fold.ts';
 
 export interface MonitorLink {
   /** Returns false if the message could not be sent. */
@@ -38,24 +35,8 @@ export interface MonitorPorts {
   newTransaction(): string;
 }
 
-/** Implemented by monitor/ingest/ingest.ts. */
-export interface IngestPort {
-  readonly topics: readonly string[];
-  take(topic: string, payload: Uint8Array, retained: boolean): Telemetry | null;
-  readonly dropped: Readonly<Record<string, number>>;
-}
-
-/** Implemented by monitor/view/fold.ts. */
-export interface FoldPort extends RecordedFold {
-  take(telemetry: Telemetry, atMs: number): Measurement | null;
-  takeFrame(frame: HistoryFrame): void;
-  setBroker(up: boolean, reason: string | null, atMs: number): void;
-  setMonitor(monitor: Partial<MonitorView>): void;
-  tick(atMs: number): void;
-  caveatOf(command: PlannedCommand): Fix | null;
-  changes(): Changes | null;
-  recall(recollection: Recollection): void;
-}
+/** A `SteadyFold`, or a plain fold where the wall clock never steps. */
+export type FoldPort = Pick<SteadyFold, keyof SteadyFold>;
 
 /** Implemented by monitor/notify/notifier.ts. */
 export interface NotifierPort {
@@ -70,13 +51,5 @@ export interface FrameDecoder {
   readonly topic: string;
   readonly zone: string;
   /** Null unless the bytes are an authentic frame of the zone. `copy` if another link delivered it. */
-  decode(bytes: Uint8Array):
-    | {
-        readonly from: string;
-        readonly kind: string;
-        readonly to: string | null;
-        readonly pad: string | null;
-      }
-    | 'copy'
-    | null;
+  decode(bytes: Uint8Array): Pick<HistoryFrame, 'from' | 'kind' | 'to' | 'pad'> | 'copy' | null;
 }

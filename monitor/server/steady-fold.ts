@@ -11,15 +11,15 @@ import type { ExpiringCertificate } from '../view/fold/alarm-context.ts';
 import type { PlannedCommand } from '../view/fold/caveats.ts';
 import type { SwarmFold } from '../view/fold.ts';
 import type { FoldRecords, Recollection } from '../view/records.ts';
+import { type Changes } from '../view/records.ts';
 import type { Measurement, Telemetry } from '../view/telemetry.ts';
 import type { AlarmView, MonitorView, SwarmView } from '../view/view.ts';
 import type { HistoryFrame } from '../view/wire.ts';
-import type { FoldPort } from './ports.ts';
 
 /** More than clock slewing, or a busy machine's delay between reading the two clocks. */
 const STEP_MS = 500;
 
-export class SteadyFold implements FoldPort {
+export class SteadyFold {
   private readonly fold: SwarmFold;
   private readonly monoMs: () => number;
   private last: { readonly wallMs: number; readonly monoMs: number } | null = null;
@@ -83,7 +83,7 @@ export class SteadyFold implements FoldPort {
     return { ...records, stays: this.shown(records.stays) };
   }
 
-  changes(): ReturnType<FoldPort['changes']> {
+  changes(): Changes | null {
     const changes = this.fold.changes();
     if (!this.hasStepped) return changes === null ? null : this.shown(changes);
     this.hasStepped = false;

@@ -4,8 +4,9 @@ import { rowOf, type WordTable } from '../../src/runtime/received.ts';
 import { explainWait } from '../view/blockers.ts';
 import { formatWholeSeconds, phaseLabel } from '../view/format.ts';
 import { isOnCable, isStranded, type NameOf, withNames } from '../view/members.ts';
+import { outdatedMembers } from '../view/outdated.ts';
 import type { ReportedPhase } from '../view/telemetry.ts';
-import type { RobotView } from '../view/view.ts';
+import type { MemberView, RobotView } from '../view/view.ts';
 import {
   lineOf,
   nameCell,
@@ -15,7 +16,6 @@ import {
   type RowFrame,
   type Tone,
 } from './fit.ts';
-import { softwareParts } from './software-parts.ts';
 
 const BAR_CELLS = 10;
 
@@ -132,4 +132,24 @@ function turn({ wait }: RobotView, nameOf: NameOf): string {
 function bar(percent: number | null): string {
   const full = Math.round(((percent ?? 0) / 100) * BAR_CELLS);
   return '█'.repeat(Math.max(0, Math.min(BAR_CELLS, full))).padEnd(BAR_CELLS, '·');
+}
+
+/** A narrower screen has room for only one word. */
+const DETAIL_WIDTH = 100;
+
+/** The end of a member's line: an update that it has missed, and its program's last error. */
+export function softwareParts(
+  { id, fault, alarm, programError }: MemberView,
+  { view, nowMs, width }: RowFrame,
+): Part[] {
+  const parts: Part[] = [];
+  const outdated = outdatedMembers(view).get(id);
+  if (outdated)
+    parts.push(['waits', width < DETAIL_WIDTH ? ' Outdated' : ` Outdated: runs ${outdated.runs}.`]);
+  if (programError && programError.text !== (fault ?? alarm))
+    parts.push([
+      'faint',
+      ` Error ${formatWholeSeconds(nowMs - programError.atMs)} ago: ${programError.text}`,
+    ]);
+  return parts;
 }

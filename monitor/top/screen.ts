@@ -6,10 +6,9 @@
 
 import { plural } from '../../src/common/format.ts';
 import { blockers } from '../view/blockers.ts';
-import { formatWholeSeconds, phaseLabel } from '../view/format.ts';
+import { compareIds, formatWholeSeconds, phaseLabel } from '../view/format.ts';
 import { isPassive } from '../view/guards.ts';
 import { isRemoved, namesOf } from '../view/members.ts';
-import { compareIds } from '../view/order.ts';
 import { outageOf } from '../view/outage.ts';
 import { outdatedMembers } from '../view/outdated.ts';
 import type { MemberView, PadView, RobotView, SwarmView } from '../view/view.ts';
@@ -26,8 +25,7 @@ import {
   truncate,
   widthOf,
 } from './fit.ts';
-import { headLine, robotLine, statusLabel } from './robot-lines.ts';
-import { softwareParts } from './software-parts.ts';
+import { headLine, robotLine, softwareParts, statusLabel } from './robot-lines.ts';
 import type { Sort, TopState } from './state.ts';
 
 export interface Screen {

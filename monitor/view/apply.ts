@@ -1,8 +1,8 @@
 /** Applies a delta (wire.ts) to a view. Used by the page and the terminal for each message. */
-import type { SwarmView } from './view.ts';
-import type { Delta } from './wire.ts';
 
-type Changes = Omit<Delta, 'type' | 'seq'>;
+import { type Changes } from './records.ts';
+import type { SwarmView } from './view.ts';
+
 type Records<Record_> = Readonly<Record<string, Record_>>;
 
 /** Does not modify `view`. Unchanged records keep their identity. */

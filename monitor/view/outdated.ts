@@ -3,8 +3,8 @@
  * have the owner's folder, so the member that was flashed last represents it.
  */
 import { CRASHED_CODES, UNREACHED_CODES } from './alarm-traits.ts';
+import { compareIds } from './format.ts';
 import { cachedPerView, isRemoved } from './members.ts';
-import { compareIds } from './order.ts';
 import type { MemberView, SoftwareView, SwarmView } from './view.ts';
 
 export interface Outdated {

@@ -10,34 +10,7 @@ import type { EventRecord } from '../../src/runtime/trace.ts';
 export type MemberKind = 'robots' | 'pads';
 
 export type Telemetry =
-  | {
-      readonly what: 'availability';
-      readonly kind: MemberKind;
-      readonly id: string;
-      readonly online: boolean;
-      /** A retained message, which may be old. */
-      readonly retained: boolean;
-    }
-  | {
-      readonly what: 'state';
-      readonly kind: MemberKind;
-      readonly id: string;
-      /** Known fields are validated, and unknown ones removed. */
-      readonly state: MemberState;
-      readonly retained: boolean;
-    }
-  | {
-      readonly what: 'event';
-      readonly kind: MemberKind;
-      readonly id: string;
-      readonly event: EventRecord;
-    }
-  | {
-      /** An empty message, which clears the retained topic of a removed member. */
-      readonly what: 'cleared';
-      readonly kind: MemberKind;
-      readonly id: string;
-    }
+  | ({ readonly kind: MemberKind; readonly id: string } & MemberMessage)
   | {
       /** An operator has acknowledged an offline member. */
       readonly what: 'looked';
@@ -47,6 +20,15 @@ export type Telemetry =
       /** The `t` of the member's last state at the time. */
       readonly stateT?: number;
     };
+
+/** A retained message may be old. */
+type MemberMessage =
+  | { readonly what: 'availability'; readonly online: boolean; readonly retained: boolean }
+  /** Known fields are validated, and unknown ones removed. */
+  | { readonly what: 'state'; readonly state: MemberState; readonly retained: boolean }
+  | { readonly what: 'event'; readonly event: EventRecord }
+  /** An empty message, which clears the retained topic of a removed member. */
+  | { readonly what: 'cleared' };
 
 /** What the fold has measured: a wait that ended in an admission, or a stay that ended in an exit. */
 export interface Measurement {
@@ -102,3 +84,18 @@ export interface PadReport extends Received<PadStatus> {
 export type Reported<Key extends keyof MemberState> = NonNullable<MemberState[Key]>;
 export type ReportedPhase = Reported<'phase'>;
 export type ReportedService = NonNullable<PadReport['service']>;
+
+/** Reasons for which the monitor drops a message. A healthy member causes none of them. */
+export const DROP_REASONS = [
+  'foreign-topic',
+  'bad-id',
+  'oversized',
+  'not-utf8',
+  'too-deep',
+  'too-many-values',
+  'not-json',
+  'malformed',
+  'wrong-sender',
+  'too-many-members',
+] as const;
+export type DropReason = (typeof DROP_REASONS)[number];

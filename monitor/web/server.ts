@@ -5,11 +5,11 @@
 
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import { Gate } from './gate.ts';
-import { checkHostAndOrigin, type HostNames } from './host-check.ts';
 import { acceptTls, requireHttps, type TlsIdentity } from './https.ts';
 import { LiveStreams } from './live-streams.ts';
 import type { PageFiles } from './page-files.ts';
 import { ParameterError } from './parameters.ts';
+import { checkHostAndOrigin, type HostNames } from './peer.ts';
 import { type HttpResponse, refusal, send, setCommonHeaders } from './response.ts';
 import { READ_METHODS, type Route, type RouteOptions, routesOf } from './routes.ts';
 

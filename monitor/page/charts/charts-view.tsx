@@ -5,23 +5,21 @@
  * or pans. Then only that range is fetched, in as much detail as the monitor has.
  */
 import { useComputed } from '@preact/signals';
-import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import { type NameOf, namesOf } from '../../view/members.ts';
 import { lengthOf, middleOf, panSpan, type Span, zoomSpan } from '../../viewer/span.ts';
 import { dayAndTime, localOffsetMs } from '../../viewer/times.ts';
 import { navigate } from '../route.ts';
-import type { Store } from '../store.ts';
+import type { Store, ViewProps } from '../store.ts';
 import { hashOf, parsePosition } from '../timeline/address.ts';
-import { HistoryBegins } from '../timeline/history-begins.tsx';
+import { HistoryBegins } from '../timeline/history-notices.tsx';
 import { endingAt, PRESETS, rounded, withinHistory } from '../timeline/span.ts';
-import type { ViewProps } from '../view-props.ts';
 import '../timeline/timeline.css';
 import '../../viewer/colours.css';
 import './charts.css';
 import { RangeButtons } from '../range-buttons.tsx';
 import type { Columns } from './columns.ts';
-import { PlotCard } from './plot-card.tsx';
+import { PlotCard, type PlotCardProps } from './plot-card.tsx';
 import { batteryPlot, framesPlot, type Plot, radioPlot, waitPlot } from './plots.ts';
 import { batteriesOf, lowestOf, MAX_LINES } from './robots.ts';
 import { LIVE_EVERY_MS, useSeries } from './use-series.ts';
@@ -59,6 +57,7 @@ export function ChartsView({ store, query = '' }: ViewProps) {
     const from = { fromMs: middleMs - length / 2, toMs: middleMs + length / 2 };
     go(rounded(withinHistory(from, store.nowMs.peek())));
   };
+  const zoom = (factor: number) => show(zoomSpan(span, factor, middleOf(span)));
   const shared = { store, known, span, following, theme, onZoom: show };
   const offsetMs = localOffsetMs(span.toMs);
   return (
@@ -77,16 +76,8 @@ export function ChartsView({ store, query = '' }: ViewProps) {
         <span class="tl-group">
           <IconButton name="Earlier" sign="←" act={() => show(panSpan(span, -0.5))} />
           <IconButton name="Later" sign="→" act={() => show(panSpan(span, 0.5))} />
-          <IconButton
-            name="Zoom in"
-            sign="+"
-            act={() => show(zoomSpan(span, 0.5, middleOf(span)))}
-          />
-          <IconButton
-            name="Zoom out"
-            sign="−"
-            act={() => show(zoomSpan(span, 2, middleOf(span)))}
-          />
+          <IconButton name="Zoom in" sign="+" act={() => zoom(0.5)} />
+          <IconButton name="Zoom out" sign="−" act={() => zoom(2)} />
           <button type="button" disabled={following} onClick={() => go(null)}>
             Back to live
           </button>
@@ -118,7 +109,7 @@ export function ChartsView({ store, query = '' }: ViewProps) {
           />
         )}
       </Chart>
-      <Chart {...shared} name="wait" title="Wait times" members={NONE} plotOf={waitPlot} />
+      <Chart {...shared} name="wait" title="Wait times" plotOf={waitPlot} />
       <button type="button" aria-expanded={radio} onClick={() => setRadio(!radio)}>
         Radio diagnostics
       </button>
@@ -128,16 +119,9 @@ export function ChartsView({ store, query = '' }: ViewProps) {
             {...shared}
             name="frames-per-entry"
             title="Frames per admission"
-            members={NONE}
             plotOf={framesPlot}
           />
-          <Chart
-            {...shared}
-            name="radio-share"
-            title="Radio usage"
-            members={NONE}
-            plotOf={radioPlot}
-          />
+          <Chart {...shared} name="radio-share" title="Radio usage" plotOf={radioPlot} />
         </>
       )}
     </section>
@@ -146,31 +130,20 @@ export function ChartsView({ store, query = '' }: ViewProps) {
 
 const NONE: readonly string[] = [];
 
-interface ChartProps {
+interface ChartProps extends Omit<PlotCardProps, 'plot' | 'problem'> {
   readonly store: Store;
   /** Whether the list of members has arrived. */
   readonly known: boolean;
   readonly name: Parameters<typeof useSeries>[1];
-  readonly title: string;
-  readonly members: readonly string[];
-  readonly span: Span;
+  readonly members?: readonly string[];
   readonly following: boolean;
-  readonly theme: string;
-  readonly children?: ComponentChildren;
   plotOf(columns: Columns): Plot;
-  onZoom(span: Span): void;
 }
 
-function Chart(props: ChartProps) {
-  const { store, known, name, title, members, span, following, theme, children } = props;
-  const { plotOf, onZoom } = props;
-  const { columns, problem } = useSeries(store, name, known ? members : null, span, following);
+function Chart({ store, known, name, members = NONE, following, plotOf, ...card }: ChartProps) {
+  const { columns, problem } = useSeries(store, name, known ? members : null, card.span, following);
   const plot = useMemo(() => (columns === null ? null : plotOf(columns)), [columns]);
-  return (
-    <PlotCard plot={plot} title={title} problem={problem} span={span} theme={theme} onZoom={onZoom}>
-      {children}
-    </PlotCard>
-  );
+  return <PlotCard {...card} plot={plot} problem={problem} />;
 }
 
 /** One hour, or ten minutes if the history is so new that an hour would be mostly empty. */

@@ -4,15 +4,14 @@
  */
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import { formatWholeSeconds } from '../../view/format.ts';
-import { missedMs } from '../../view/gaps.ts';
+import { formatWholeSeconds, missedMs } from '../../view/format.ts';
 import type { Span } from '../../viewer/span.ts';
 import { clockTime, dayAndTime, localOffsetMs } from '../../viewer/times.ts';
 import { useSize } from '../../viewer/use-size.ts';
 import { PlotCanvas } from './plot-canvas.tsx';
 import type { Line, Plot } from './plots.ts';
 
-interface Props {
+export interface PlotCardProps {
   /** Null until the monitor has responded. */
   readonly plot: Plot | null;
   readonly title: string;
@@ -23,7 +22,7 @@ interface Props {
   onZoom(span: Span): void;
 }
 
-export function PlotCard({ plot, title, problem, span, theme, children, onZoom }: Props) {
+export function PlotCard({ plot, title, problem, span, theme, children, onZoom }: PlotCardProps) {
   const [box, widthPx] = useSize<HTMLDivElement>();
   const [column, setColumn] = useState<number | null>(null);
   const known = plot?.lines.some(({ values }) => values.some((value) => value !== null)) ?? false;

@@ -1,7 +1,7 @@
 /** Chart definitions: the lines, colours and units of each chart, built from the monitor's series. */
 
+import { compareIds } from '../../view/format.ts';
 import type { NameOf } from '../../view/members.ts';
-import { compareIds } from '../../view/order.ts';
 import type { HistoryGap } from '../../view/wire.ts';
 import { GROUPS, groupOf } from '../../viewer/kinds.ts';
 import { duration } from '../../viewer/times.ts';

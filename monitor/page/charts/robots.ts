@@ -3,7 +3,7 @@
  * there are few, or else their spread.
  */
 
-import { compareIds } from '../../view/order.ts';
+import { compareIds } from '../../view/format.ts';
 import type { SwarmView } from '../../view/view.ts';
 
 /** One line per available colour. */

@@ -1,7 +1,7 @@
 /** The history view: the past day's commands, with reasons and outcomes, and its alarms. */
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import { durationText, gapText, isPartial } from '../../view/gaps.ts';
+import { durationText, gapText, isPartial } from '../../view/format.ts';
 import { namesOf } from '../../view/members.ts';
 import type {
   CommandsAnswer,
@@ -12,24 +12,27 @@ import type {
 } from '../../view/wire.ts';
 import { AlarmHelp } from '../manual-link.tsx';
 import { MemberLink } from '../member-name.tsx';
+import type { ViewProps } from '../store.ts';
 import { moment } from '../times.ts';
-import type { ViewProps } from '../view-props.ts';
 import './history.css';
+import { errorMessage } from '../../view/format.ts';
+import { Table } from '../table.tsx';
 
 const DAY_MS = 24 * 60 * 60 * 1000;
 const AROUND_MS = 5 * 60 * 1000;
 
+interface Day {
+  readonly atMs: number;
+  readonly commands: readonly HistoryCommand[];
+  readonly alarms: readonly HistoryAlarm[];
+  readonly gaps: readonly HistoryGap[];
+  readonly truncated: boolean;
+}
+
 type Answer =
   | { readonly state: 'loading' }
   | { readonly state: 'failed'; readonly why: string }
-  | {
-      readonly state: 'there';
-      readonly atMs: number;
-      readonly commands: readonly HistoryCommand[];
-      readonly alarms: readonly HistoryAlarm[];
-      readonly gaps: readonly HistoryGap[];
-      readonly truncated: boolean;
-    };
+  | ({ readonly state: 'there' } & Day);
 
 export function HistoryView({ store }: ViewProps) {
   const answer = useSignal<Answer>({ state: 'loading' });
@@ -53,10 +56,7 @@ export function HistoryView({ store }: ViewProps) {
         truncated,
       };
     } catch (error) {
-      answer.value = {
-        state: 'failed',
-        why: error instanceof Error ? error.message : 'unknown error',
-      };
+      answer.value = { state: 'failed', why: errorMessage(error) };
     }
   };
   useEffect(() => void look(), [store.reconnects.value]);
@@ -80,9 +80,9 @@ export function HistoryView({ store }: ViewProps) {
       </p>
       {value.state === 'there' && (
         <>
-          <Commands store={store} commands={value.commands} nowMs={value.atMs} />
-          <AlarmsOfTheDay store={store} alarms={value.alarms} nowMs={value.atMs} />
-          <Gaps gaps={value.gaps} nowMs={value.atMs} />
+          <Commands store={store} {...value} />
+          <AlarmsOfTheDay store={store} {...value} />
+          <Gaps {...value} />
           {value.truncated && (
             <p class="notice">
               This list may be incomplete. Select a shorter range on the timeline to see everything.
@@ -107,61 +107,43 @@ const OUTCOMES: Readonly<Record<HistoryCommand['outcome'], string>> = {
   'no-answer': 'no reply',
 };
 
-function Commands({
-  store,
-  commands,
-  nowMs,
-}: ViewProps & {
-  readonly commands: readonly HistoryCommand[];
-  readonly nowMs: number;
-}) {
+function Commands({ store, commands, atMs: nowMs }: ViewProps & Day) {
   return (
     <section class="history-part" aria-labelledby="commands-title">
       <h2 id="commands-title">Commands</h2>
       {commands.length === 0 ? (
         <p class="notice">No commands were recorded.</p>
       ) : (
-        <div class="scroll">
-          <table class="history-table">
-            <caption class="visually-hidden">Commands, newest first</caption>
-            <thead>
-              <tr>
-                <th scope="col">Time</th>
-                <th scope="col">User</th>
-                <th scope="col">Command</th>
-                <th scope="col">Target</th>
-                <th scope="col">Reason</th>
-                <th scope="col">Result</th>
-              </tr>
-            </thead>
-            <tbody>
-              {commands.map((command) => (
-                <tr key={`${command.atMs} ${command.member} ${command.verb} ${command.by}`}>
-                  <td class="when">{moment(command.atMs, nowMs)}</td>
-                  <td>{command.by || <span class="unknown">unknown</span>}</td>
-                  <td>
-                    {command.verb === 'looked' ? 'acknowledge' : command.verb}
-                    {command.argument && ` ${command.argument}`}
-                  </td>
-                  <td>
-                    <MemberLink store={store} id={command.member} />
-                  </td>
-                  <td class="told">{command.reason ?? <span class="unknown">none</span>}</td>
-                  <td data-outcome={command.outcome}>
-                    {OUTCOMES[command.outcome]}
-                    {command.error !== null && `: ${command.error}`}
-                  </td>
-                </tr>
-              ))}
-            </tbody>
-          </table>
-        </div>
+        <Table
+          class="history-table"
+          caption="Commands, newest first"
+          heads={['Time', 'User', 'Command', 'Target', 'Reason', 'Result']}
+        >
+          {commands.map((command) => (
+            <tr key={`${command.atMs} ${command.member} ${command.verb} ${command.by}`}>
+              <td class="when">{moment(command.atMs, nowMs)}</td>
+              <td>{command.by || <span class="unknown">unknown</span>}</td>
+              <td>
+                {command.verb === 'looked' ? 'acknowledge' : command.verb}
+                {command.argument && ` ${command.argument}`}
+              </td>
+              <td>
+                <MemberLink store={store} id={command.member} />
+              </td>
+              <td class="told">{command.reason ?? <span class="unknown">none</span>}</td>
+              <td data-outcome={command.outcome}>
+                {OUTCOMES[command.outcome]}
+                {command.error !== null && `: ${command.error}`}
+              </td>
+            </tr>
+          ))}
+        </Table>
       )}
     </section>
   );
 }
 
-function Gaps({ gaps, nowMs }: { readonly gaps: readonly HistoryGap[]; readonly nowMs: number }) {
+function Gaps({ gaps, atMs: nowMs }: Day) {
   if (gaps.length === 0) return null;
   return (
     <section class="history-part" aria-labelledby="gaps-title">
@@ -177,73 +159,61 @@ function Gaps({ gaps, nowMs }: { readonly gaps: readonly HistoryGap[]; readonly 
   );
 }
 
-function AlarmsOfTheDay({
-  store,
-  alarms,
-  nowMs,
-}: ViewProps & {
-  readonly alarms: readonly HistoryAlarm[];
-  readonly nowMs: number;
-}) {
+function AlarmsOfTheDay({ store, alarms, atMs: nowMs }: ViewProps & Day) {
   return (
     <section class="history-part" aria-labelledby="past-alarms-title">
       <h2 id="past-alarms-title">Alarms</h2>
       {alarms.length === 0 ? (
         <p class="notice">No alarms were recorded.</p>
       ) : (
-        <div class="scroll">
-          <table class="history-table">
-            <caption class="visually-hidden">Alarms, newest first</caption>
-            <thead>
-              <tr>
-                <th scope="col">Started</th>
-                <th scope="col" class="numeric">
-                  Duration
-                </th>
-                <th scope="col">Severity</th>
-                <th scope="col">Message</th>
-                <th scope="col">Source</th>
-                <th scope="col">
-                  <span class="visually-hidden">Timeline</span>
-                </th>
-              </tr>
-            </thead>
-            <tbody>
-              {alarms.map((alarm) => (
-                <tr key={`${alarm.id} ${alarm.sinceMs}`}>
-                  <td>
-                    <span class="when">{moment(alarm.sinceMs, nowMs)}</span>
-                    {alarm.isSinceUnknown && ' or earlier'}
-                  </td>
-                  <td class={isPartial(alarm) ? 'numeric' : 'numeric when'}>
-                    {alarm.untilMs === null
-                      ? 'active'
-                      : durationText(alarm.untilMs - alarm.sinceMs, alarm)}
-                  </td>
-                  <td class={alarm.severity === 'critical' ? 'bad' : 'warn'}>
-                    {alarm.severity === 'critical' ? 'critical' : 'warning'}
-                  </td>
-                  <td class="told">
-                    {alarm.text} {alarm.code !== null && <AlarmHelp code={alarm.code} />}
-                  </td>
-                  <td>
-                    {[...new Set([alarm.member, alarm.pad])]
-                      .map((id) => id && namesOf(store.view.peek())(id))
-                      .concat(alarm.zone)
-                      .filter(Boolean)
-                      .join(', ')}
-                  </td>
-                  <td>
-                    <a href={aroundHash(alarm.sinceMs)}>
-                      Show
-                      <span class="visually-hidden"> on the timeline: {alarm.text}</span>
-                    </a>
-                  </td>
-                </tr>
-              ))}
-            </tbody>
-          </table>
-        </div>
+        <Table
+          class="history-table"
+          caption="Alarms, newest first"
+          heads={[
+            'Started',
+            'Duration',
+            'Severity',
+            'Message',
+            'Source',
+            <span key="link" class="visually-hidden">
+              Timeline
+            </span>,
+          ]}
+          numeric={['Duration']}
+        >
+          {alarms.map((alarm) => (
+            <tr key={`${alarm.id} ${alarm.sinceMs}`}>
+              <td>
+                <span class="when">{moment(alarm.sinceMs, nowMs)}</span>
+                {alarm.isSinceUnknown && ' or earlier'}
+              </td>
+              <td class={isPartial(alarm) ? 'numeric' : 'numeric when'}>
+                {alarm.untilMs === null
+                  ? 'active'
+                  : durationText(alarm.untilMs - alarm.sinceMs, alarm)}
+              </td>
+              <td class={alarm.severity === 'critical' ? 'bad' : 'warn'}>
+                {alarm.severity === 'critical' ? 'critical' : 'warning'}
+              </td>
+              <td class="told">
+                {alarm.text} {alarm.code !== null && <AlarmHelp code={alarm.code} />}
+              </td>
+              <td>
+                {[...new Set([alarm.member, alarm.pad])]
+                  .map((id) => id && namesOf(store.view.peek())(id))
+                  .concat(alarm.zone)
+                  .filter(Boolean)
+                  .join(', ')}
+              </td>
+              <td>
+                <a href={aroundHash(alarm.sinceMs)}>
+                  Show
+                  <span class="visually-hidden"> on the timeline: {alarm.text}</span>
+                </a>
+              </td>
+            </tr>
+          ))}
+        </Table>
       )}
     </section>
   );

@@ -1,7 +1,6 @@
 /** One robot's lane: its activities as colored bars, under a line for its battery level. */
 
-import { formatWholeSeconds, lengthText } from '../../view/format.ts';
-import { isPartial, missedMs } from '../../view/gaps.ts';
+import { formatWholeSeconds, isPartial, lengthText, missedMs } from '../../view/format.ts';
 import { isCurrent } from '../../view/members.ts';
 import type { Activity, HistoryActivity, SeriesAnswer } from '../../view/wire.ts';
 import { lengthOf, type Span } from '../../viewer/span.ts';

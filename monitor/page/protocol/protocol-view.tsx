@@ -1,14 +1,12 @@
 /** The protocol view, for developers: leaders, epochs, tokens, radio usage and the monitor's status. */
-import { compareIds } from '../../view/order.ts';
+import { compareIds } from '../../view/format.ts';
 import type { FiguresView, MonitorView, PadView, ZoneView } from '../../view/view.ts';
 import { memberHash } from '../route.ts';
-import type { Store } from '../store.ts';
+import type { Store, ViewProps } from '../store.ts';
 import { Age } from '../swarm/ages.tsx';
-import { Facts } from '../swarm/facts.tsx';
+import { type FactList, Facts } from '../swarm/facts.tsx';
+import { Table } from '../table.tsx';
 import { useView } from '../use-view.ts';
-import type { ViewProps } from '../view-props.ts';
-
-type FactList = readonly (readonly [name: string, value: string])[];
 
 export function ProtocolView({ store }: ViewProps) {
   const figures = useView(store, (view) => view?.figures ?? null);
@@ -44,28 +42,15 @@ function Zones({ store }: { readonly store: Store }) {
   return (
     <section aria-labelledby="zones-title">
       <h2 id="zones-title">Zones</h2>
-      <div class="scroll">
-        <table class="zones">
-          <thead>
-            <tr>
-              <th scope="col">Zone</th>
-              <th scope="col">Leader</th>
-              <th scope="col">Leader for</th>
-              <th scope="col" class="numeric">
-                Epoch
-              </th>
-              <th scope="col" class="numeric">
-                Online
-              </th>
-            </tr>
-          </thead>
-          <tbody>
-            {sorted(zones).map((zone) => (
-              <ZoneRow key={zone.id} zone={zone} store={store} />
-            ))}
-          </tbody>
-        </table>
-      </div>
+      <Table
+        class="zones"
+        heads={['Zone', 'Leader', 'Leader for', 'Epoch', 'Online']}
+        numeric={['Epoch', 'Online']}
+      >
+        {sorted(zones).map((zone) => (
+          <ZoneRow key={zone.id} zone={zone} store={store} />
+        ))}
+      </Table>
     </section>
   );
 }
@@ -90,25 +75,14 @@ function Tokens({ store }: { readonly store: Store }) {
   return (
     <section aria-labelledby="tokens-title">
       <h2 id="tokens-title">Tokens</h2>
-      <div class="scroll">
-        <table class="tokens">
-          <thead>
-            <tr>
-              <th scope="col">Pad</th>
-              <th scope="col">Fencing token</th>
-              <th scope="col">Holder</th>
-              <th scope="col">Occupant</th>
-              <th scope="col">Queue</th>
-              <th scope="col">Guarded by</th>
-            </tr>
-          </thead>
-          <tbody>
-            {sorted(pads).map((pad) => (
-              <TokenRow key={pad.id} pad={pad} />
-            ))}
-          </tbody>
-        </table>
-      </div>
+      <Table
+        class="tokens"
+        heads={['Pad', 'Fencing token', 'Holder', 'Occupant', 'Queue', 'Guarded by']}
+      >
+        {sorted(pads).map((pad) => (
+          <TokenRow key={pad.id} pad={pad} />
+        ))}
+      </Table>
     </section>
   );
 }
@@ -151,13 +125,8 @@ function radioFacts(figures: FiguresView): FactList {
   ];
 }
 
-function monitorFacts({
-  version,
-  messages,
-  dropped,
-  lost = 0,
-  historyBytes,
-}: MonitorView): FactList {
+function monitorFacts(monitor: MonitorView): FactList {
+  const { version, messages, dropped, lost = 0, historyBytes } = monitor;
   const reasons = Object.entries(dropped).filter(([, count]) => count > 0);
   return [
     ['Version', version],

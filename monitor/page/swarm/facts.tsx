@@ -1,9 +1,11 @@
 /** A definition list of names and short values. */
 import type { ComponentChildren } from 'preact';
 
+export type FactList = readonly (readonly [name: string, value: string])[];
+
 interface Props {
   readonly class: string;
-  readonly facts: readonly (readonly [name: string, value: string])[];
+  readonly facts: FactList;
 }
 
 export function Facts({ class: look, facts }: Props) {

@@ -1,7 +1,7 @@
 /** Filters a large swarm by zone, name and phase. Hidden for a small swarm with one zone. */
 import type { Signal } from '@preact/signals';
 import { useId } from 'preact/hooks';
-import { compareIds } from '../../view/order.ts';
+import { compareIds } from '../../view/format.ts';
 import type { Store } from '../store.ts';
 import { useView } from '../use-view.ts';
 import { PhaseSign } from './phase.tsx';

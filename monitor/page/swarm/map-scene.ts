@@ -6,8 +6,8 @@
  * reports no position is drawn at the pad.
  */
 
+import { compareIds } from '../../view/format.ts';
 import { type NameOf, namesOf, statusOf } from '../../view/members.ts';
-import { compareIds } from '../../view/order.ts';
 import type { Reported } from '../../view/telemetry.ts';
 import type { PadView, RobotView, SwarmView } from '../../view/view.ts';
 import { statusLabel, vacancyLabel } from './status.ts';

@@ -3,9 +3,9 @@
 import { useSignal } from '@preact/signals';
 import { blockers } from '../../view/blockers.ts';
 import type { ChargesAnswer } from '../../view/charges.ts';
+import { compareIds } from '../../view/format.ts';
 import { isPassive } from '../../view/guards.ts';
 import { isCurrent, isUnheard, namesOf, type RobotStatus, statusOf } from '../../view/members.ts';
-import { compareIds } from '../../view/order.ts';
 import type { PadView, SwarmView, WaitView } from '../../view/view.ts';
 import { lookup } from '../lookup.ts';
 import { MemberLink, useName } from '../member-name.tsx';

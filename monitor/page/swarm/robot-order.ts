@@ -6,8 +6,8 @@
  * also keeps rows from jumping. It returns ids, and each row looks up its own robot.
  */
 
+import { compareIds } from '../../view/format.ts';
 import { type NameOf, namesOf, type RobotStatus, statusOf } from '../../view/members.ts';
-import { compareIds } from '../../view/order.ts';
 import { outdatedMembers } from '../../view/outdated.ts';
 import type { RobotView, SwarmView } from '../../view/view.ts';
 

@@ -1,7 +1,6 @@
 /** What a member runs, whether that is outdated, and its program's last error. */
-import { formatList, plural } from '../../view/format.ts';
+import { compareIds, formatList, plural } from '../../view/format.ts';
 import { namesOf } from '../../view/members.ts';
-import { compareIds } from '../../view/order.ts';
 import { outdatedMembers } from '../../view/outdated.ts';
 import type { MemberView } from '../../view/view.ts';
 import { Fix } from '../manual-link.tsx';

@@ -1,5 +1,5 @@
 /** Selects the pads and zones that get lanes on the timeline, a page at a time. */
-import { compareIds } from '../../view/order.ts';
+import { compareIds } from '../../view/format.ts';
 import type { SwarmView } from '../../view/view.ts';
 
 /** The selected zone (null for all) and page of pads. */

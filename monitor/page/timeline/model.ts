@@ -5,10 +5,8 @@
  * The monitor knows only when it received each frame itself, not which members received it.
  */
 
-import { chargeText } from '../../view/format.ts';
-import { durationText, gapText, isPartial } from '../../view/gaps.ts';
+import { chargeText, compareIds, durationText, gapText, isPartial } from '../../view/format.ts';
 import { type NameOf, namesOf, withNames } from '../../view/members.ts';
-import { compareIds } from '../../view/order.ts';
 import type { SwarmView } from '../../view/view.ts';
 import type {
   AroundAnswer,

@@ -1,5 +1,5 @@
 /** Tracks the reasons for which the monitor dropped messages in the last minute. */
-import { DROP_REASONS } from '../drops.ts';
+import { DROP_REASONS } from '../telemetry.ts';
 
 const WINDOW_MS = 60_000;
 

@@ -2,9 +2,8 @@
 
 import { advise, type Fix, roost } from '../../../src/protocol/fix.ts';
 import { alarmId, type MonitorCode } from '../alarm-records.ts';
-import { formatList, formatWholeSeconds } from '../format.ts';
+import { compareIds, formatList, formatWholeSeconds } from '../format.ts';
 import { isPassive } from '../guards.ts';
-import { compareIds } from '../order.ts';
 import { CATCH_UP_MS } from '../records.ts';
 import type { AlarmContext } from './alarm-context.ts';
 import { type Condition, condition, type Finding } from './condition.ts';

@@ -5,8 +5,8 @@ import type { EventRecord } from '../../../src/runtime/trace.ts';
 import type { MemberState, ReportedPhase } from '../telemetry.ts';
 import type { MemberFacts, PadFacts, RobotFacts } from './facts.ts';
 import { type CounterIncrease, increaseOf } from './frames.ts';
+import { mayPrecede } from './message-order.ts';
 import type { Registry } from './registry.ts';
-import { mayPrecede } from './timestamp.ts';
 import { takeWaitReport } from './waiting.ts';
 import { isAsking } from './waits.ts';
 

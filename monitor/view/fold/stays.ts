@@ -21,10 +21,10 @@ import {
   type ReportedStay,
   type RobotFacts,
 } from './facts.ts';
+import { mayPrecede } from './message-order.ts';
 import type { Registry } from './registry.ts';
 import { recordLength } from './stay-lengths.ts';
 import { alarmOf } from './take-alarms.ts';
-import { mayPrecede } from './timestamp.ts';
 import { isGuard, setGrant } from './token.ts';
 
 /** A renewal may be late on its way to the monitor. */

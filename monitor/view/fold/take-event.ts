@@ -7,9 +7,9 @@ import type { EventRecord } from '../../../src/runtime/trace.ts';
 import type { Measurement } from '../telemetry.ts';
 import { isSameFence, type PadFacts, type RobotFacts } from './facts.ts';
 import { isNewCard, noteMaintenance, UPDATE_REASON } from './maintenance-steps.ts';
+import { isLate } from './message-order.ts';
 import { noteEventArrival } from './presence.ts';
 import { markPadsDirty, type Registry } from './registry.ts';
-import { isLate } from './relay-order.ts';
 import { setLeader, takeBodyReport, takeBootOrStop, takeExitReason } from './reports.ts';
 import { dropLengths } from './stay-lengths.ts';
 import {

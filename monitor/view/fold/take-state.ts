@@ -4,9 +4,9 @@ import type { Telemetry } from '../telemetry.ts';
 import type { PadFacts, RobotFacts } from './facts.ts';
 import type { CounterIncrease } from './frames.ts';
 import { isMaintenanceStep, noteMaintenance, STEP_MS } from './maintenance-steps.ts';
+import { noteStateOrder } from './message-order.ts';
 import { type Availability, noteStateArrival, setOnline } from './presence.ts';
 import { markPadsDirty, type Registry } from './registry.ts';
-import { noteStateOrder } from './relay-order.ts';
 import {
   endClaims,
   noteNewBoot,

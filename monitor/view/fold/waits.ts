@@ -2,8 +2,8 @@ import type { EventRecord } from '../../../src/runtime/trace.ts';
 import { isAtPadPhase, isOffPadPhase } from '../members.ts';
 import type { ReportedPhase } from '../telemetry.ts';
 import { isUp, type MemberFacts, type PadFacts, type RobotFacts } from './facts.ts';
+import { mayPrecede } from './message-order.ts';
 import type { Registry } from './registry.ts';
-import { mayPrecede } from './timestamp.ts';
 
 /** A robot that changes queues may report `working` for an instant in between. */
 const REQUEUE_MS = 500;

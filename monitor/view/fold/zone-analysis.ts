@@ -5,10 +5,9 @@
 
 import { type AlarmId, alarmId } from '../alarm-records.ts';
 import { ON_PAD_CODES, STRANDED_CODES } from '../alarm-traits.ts';
-import { formatList } from '../format.ts';
+import { compareIds, formatList } from '../format.ts';
 import { isPassive, robotsAccept } from '../guards.ts';
 import { isStrandedAtPad } from '../members.ts';
-import { compareIds } from '../order.ts';
 import type { AlarmContext, RobotRules, ZoneRules } from './alarm-context.ts';
 import {
   isAcknowledged,

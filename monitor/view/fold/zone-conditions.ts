@@ -4,10 +4,9 @@ import { advise, FLASH_ALL } from '../../../src/protocol/fix.ts';
 import { type AlarmCode, alarmFix, alarmText, codesWith } from '../../../src/protocol/index.ts';
 import { ALL_LINKS_DOWN, alarmId, type MonitorCode } from '../alarm-records.ts';
 import { STRANDED_CODES } from '../alarm-traits.ts';
-import { formatList } from '../format.ts';
+import { compareIds, formatList } from '../format.ts';
 import { isPassive, robotsAccept } from '../guards.ts';
 import { isOnCable } from '../members.ts';
-import { compareIds } from '../order.ts';
 import { CATCH_UP_MS } from '../records.ts';
 import { type Condition, condition, type Finding } from './condition.ts';
 import {

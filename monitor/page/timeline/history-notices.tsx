@@ -1,4 +1,9 @@
-/** The state of a timeline's request. */
+/** Notices about the history that a timeline or a chart shows. */
+
+import { useComputed } from '@preact/signals';
+import type { Span } from '../../viewer/span.ts';
+import { dayAndTime, localOffsetMs } from '../../viewer/times.ts';
+import type { Store } from '../store.ts';
 import type { HistoryQuery } from './use-history-query.ts';
 
 /**
@@ -24,4 +29,18 @@ export function Pending({
     );
   }
   return answer === null ? <span class="tl-note">Loading history...</span> : null;
+}
+
+interface Props {
+  readonly store: Store;
+  readonly span: Span;
+}
+
+/**
+ * Says when the history begins, so that an empty range before it is not mistaken for inactivity.
+ */
+export function HistoryBegins({ store, span }: Props) {
+  const sinceMs = useComputed(() => store.view.value?.hub.historySinceMs ?? null).value;
+  if (sinceMs === null || sinceMs <= span.fromMs) return null;
+  return <span>History starts at {dayAndTime(sinceMs, 'second', localOffsetMs(sinceMs))}.</span>;
 }
