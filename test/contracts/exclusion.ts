@@ -1,7 +1,7 @@
 /** The contract tests for every mutual exclusion algorithm: the baselines and Roost. */
 import { describe, expect, test } from 'vitest';
 import type { Contender } from '../../sim/tour/baselines/exclusion/contenders.ts';
-import { MEDIA } from '../../sim/tour/baselines/medium.ts';
+import { MEDIA } from '../../sim/tour/names.ts';
 import { PROFILES } from '../../sim/tour/profiles.ts';
 import { frameMsAt, type RunSetup, stageOf } from '../../sim/tour/world.ts';
 import { sampled } from '../support/campaign.ts';

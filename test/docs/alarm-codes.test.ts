@@ -3,7 +3,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { word } from '../../monitor/ingest/fields.ts';
+import { WORD } from '../../monitor/ingest/fields.ts';
 import { MONITOR_CODES } from '../../monitor/view/alarm-records.ts';
 import { ALARM_CODES } from '../../src/protocol/index.ts';
 
@@ -22,7 +22,7 @@ test('docs/run/alarms.md has one row for every code, and for no other', () => {
 });
 
 test('every code is a keyword that the monitor accepts', () => {
-  expect(CODES.filter((code) => word(code) === undefined)).toEqual([]);
+  expect(CODES.filter((code) => !WORD.fits(code))).toEqual([]);
 });
 
 test('every code is raised somewhere', () => {

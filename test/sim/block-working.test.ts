@@ -11,23 +11,7 @@ const LEFT = 'robot-left-on-pad';
 
 function makeFloor(options: Parameters<typeof makeLab>[0]) {
   const hardware = { padRelays: false, minimalPrograms: true };
-  const lab = makeLab({ timing: WIFI_TIMING, ...hardware, ...options });
-  const { r1, r2, run } = lab;
-  return {
-    ...lab,
-    body: robotBodyOf(r1)!,
-    setOut(): void {
-      r1.command('charge');
-      run(15_000);
-      expect(robotBodyOf(r1)!.dockState).toBe('approaching');
-    },
-    /** Whether r2, which needs the pad from now on, is sent within this time. */
-    isNextSent(withinMs = EXPIRY_MS + DRIVE_MS): boolean {
-      r2.command('charge');
-      run(withinMs);
-      return lab.moves.includes('r2 approach');
-    },
-  };
+  return makeLab({ timing: WIFI_TIMING, ...hardware, ...options });
 }
 
 type Floor = ReturnType<typeof makeFloor>;

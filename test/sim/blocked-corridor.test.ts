@@ -1,6 +1,5 @@
 /** A corridor waits for a robot that has failed in it, as a pad does. */
 import { describe, expect, test } from 'vitest';
-import { robotBodyOf } from '../../sim/world/body.ts';
 import type { Host } from '../../sim/world/host.ts';
 import { WIFI_TIMING } from '../../src/radio/timing.ts';
 import { DRIVE_MS, EXPIRY_MS, GUARDS, makeLab, phaseOf } from './lab.ts';
@@ -10,21 +9,9 @@ const CORRIDOR = 2;
 function makeSite(guard: (typeof GUARDS)[number]) {
   const timing = { ...WIFI_TIMING, leaseMs: 60_000 };
   const lab = makeLab({ guard, pads: 2, corridors: 1, timing, hasSensor: true });
-  const { swarm, r1, r2, run, moves } = lab;
-  const body = robotBodyOf(r1)!;
+  const { swarm, r1 } = lab;
   return {
     ...lab,
-    body,
-    setOut(): void {
-      r1.command('charge');
-      run(15_000);
-      expect(body.dockState).toBe('approaching');
-    },
-    isNextSent(withinMs: number): boolean {
-      r2.command('charge');
-      run(withinMs);
-      return moves.includes('r2 approach');
-    },
     press(pad: number): void {
       swarm
         .acceptorsOf(pad)

@@ -1,32 +1,17 @@
 /** Robots, pads and their faults together: what a role does alone stands in test/src/roles. */
 import { describe, expect, it } from 'vitest';
-import { CALM } from '../../sim/air/impairments.ts';
-import { FaultInjector } from '../../sim/faults/injector.ts';
 import type { RobotBody } from '../../sim/world/body.ts';
-import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { CANNOT_DOCK, NO_CHARGE } from '../src/roles/alarms.ts';
-import { makeStage, type Stage, type StageOptions } from './stage.ts';
-
-interface LoggedEvent {
-  readonly robot: string;
-  readonly atMs: number;
-  readonly event: TraceEvent;
-}
+import { makeLoggedStage, type Stage, type StageOptions } from './stage.ts';
 
 function begin(options: StageOptions) {
-  const stage = makeStage({ robots: 4, speed: 600, ...options });
-  const logged: LoggedEvent[] = [];
-  const { swarm, schedule } = stage;
-  swarm.observers.push({
-    onEvent: (host, event) => logged.push({ robot: host.name, atMs: schedule.nowMs, event }),
-  });
-  const injector = new FaultInjector(swarm, { records: false, clearAir: CALM, log: null });
+  const stage = makeLoggedStage(options);
   /** The members that raised this alarm, once for each time. */
   const alarms = (reason: unknown): string[] =>
-    logged.flatMap(({ robot, event }) =>
-      event.event === 'alarm' && event.reason === reason ? [robot] : [],
+    stage.logged.flatMap(({ host, event }) =>
+      event.event === 'alarm' && event.reason === reason ? [host.name] : [],
     );
-  return { ...stage, injector, logged, alarms };
+  return { ...stage, alarms };
 }
 
 const bodyOf = ({ swarm }: Stage, index: number) => swarm.robots[index]!.body as RobotBody;
@@ -97,8 +82,7 @@ describe('a pad that breaks', () => {
   it('is left by its robot, which tries to dock again', () => {
     expect(stage.alarms(NO_CHARGE)).toEqual([]);
     const left = stage.logged.find(
-      ({ robot, atMs, event }) =>
-        robot === onPad.name && atMs > brokenAtMs && event.event === 'exit',
+      ({ host, atMs, event }) => host === onPad && atMs > brokenAtMs && event.event === 'exit',
     )!;
     expect(left.event).toMatchObject({ reason: 'slipped' });
     // Five seconds are the least that it waits for a relay; from its last percent, just before.

@@ -59,6 +59,19 @@ export function makeLab({
       expect(phaseOf(robot)).toBe('charging');
       moves.length = 0;
     },
+    body: robotBodyOf(r1)!,
+    /** Sends r1 on its way to a pad. */
+    setOut(): void {
+      r1.command('charge');
+      run(15_000);
+      expect(robotBodyOf(r1)!.dockState).toBe('approaching');
+    },
+    /** Whether r2, which needs the pad from now on, is sent within this time. */
+    isNextSent(withinMs = EXPIRY_MS + DRIVE_MS): boolean {
+      r2.command('charge');
+      run(withinMs);
+      return moves.includes('r2 approach');
+    },
     /** Cuts the power of these members, and switches them on again. */
     reboot(...hosts: Host[]): void {
       run(100);

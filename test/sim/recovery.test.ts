@@ -64,11 +64,6 @@ class ScriptedBody implements SimulatedBody {
   }
 }
 
-function robots({ swarm }: Stage): { first: Host; second: Host; leader: Host } {
-  const [first, second] = swarm.robots;
-  return { first: first!, second: second!, leader: swarm.robots.at(-1)! };
-}
-
 const body = (host: Host): ScriptedBody => host.body as ScriptedBody;
 
 /** Milliseconds from now until `host` is admitted. */
@@ -93,7 +88,6 @@ function waitForPerson(stage: Stage, dead: Host, next: Host, lateMs: number): nu
 sampled(describe, 2).each(RUNS)(
   'on $radio, admissions resume in time (from seed $seeds.0)',
   ({ radio, seeds }) => {
-    const worst = (measure: (seed: number) => number): number => Math.max(...seeds.map(measure));
     const sharers = { robots: ROBOTS, passive: false, relayed: false };
     const timing = radio === 'lan' ? LAN_TIMING : timingOf(radio, sharers);
     const { beatMs, slotMs, leaseMs, staggerMs } = timing;
@@ -128,137 +122,84 @@ sampled(describe, 2).each(RUNS)(
       stage.run(scaled(4000));
     }
 
-    function report(what: string, ms: number, boundMs: number): void {
+    /** Checks the worst time of all seeds. */
+    function expectWithin(what: string, boundMs: number, measure: (seed: number) => number): void {
+      const ms = Math.max(...seeds.map(measure));
       if (seeds.length > 1)
         console.log(
           `recovery on ${radio}, ${what}: ${ms.toFixed(0)} ms at most, bound ${boundMs.toFixed(0)} ms`,
         );
+      expect(ms).toBeLessThanOrEqual(boundMs);
     }
 
-    test('after the holder of an idle token crashes', () => {
-      const bound = detectionMs + electionMs;
-      const ms = worst((seed) => {
+    /** REQUEST, TOKEN, ENTER, ADMIT; on a network all of them fit one slot. */
+    const exchangeMs = radio === 'lan' ? slotMs : 4 * slotMs;
+    const requestMs = 1.25 * (1.5 * beatMs + 4 * answersMs);
+    const controllerMs = 20 * beatMs + 8 * answersMs + requestMs + 3 * slotMs;
+    const oneElectionMs = detectionMs + electionMs;
+
+    // r5 leads.
+    test.each([
+      ['the holder of an idle token crashes', 'r1', ['r1'], 'r2', oneElectionMs],
+      ['the leader crashes with the idle token', 'r5', ['r5'], 'r1', oneElectionMs],
+      ['the leader crashes without the token: no election', 'r1', ['r5'], 'r2', exchangeMs],
+      [
+        'the leader and the idle holder crash',
+        'r1',
+        ['r1', 'r5'],
+        'r2',
+        detectionMs + oneElectionMs,
+      ],
+      ['the token and the majority are lost', 'r1', ['r1', 'r3', 'r4', 'r5'], 'r2', controllerMs],
+    ])('after %s', (what, holder, crashed, next, boundMs) => {
+      expectWithin(what, boundMs, (seed) => {
         const stage = settled(seed);
-        const { first, second } = robots(stage);
-        giveToken(stage, first);
-        first.crash('fault', false);
-        body(second).become({ batteryPercent: 20 });
-        return waitOf(stage, second, scaled(10_000));
+        const host = (id: string): Host => stage.swarm.hostOf(id)!;
+        giveToken(stage, host(holder));
+        for (const id of crashed) host(id).crash('fault', false);
+        body(host(next)).become({ batteryPercent: 20 });
+        return waitOf(stage, host(next), scaled(10_000));
       });
-      report('idle holder', ms, bound);
-      expect(ms).toBeLessThanOrEqual(bound);
     });
 
-    test('after the leader crashes with the idle token', () => {
-      const bound = detectionMs + electionMs;
-      const ms = worst((seed) => {
-        const stage = settled(seed);
-        const { first, leader } = robots(stage);
-        giveToken(stage, leader);
-        leader.crash('fault', false);
-        body(first).become({ batteryPercent: 20 });
-        return waitOf(stage, first, scaled(10_000));
-      });
-      report('leader that holds', ms, bound);
-      expect(ms).toBeLessThanOrEqual(bound);
-    });
-
-    test('after the leader crashes without the token, with no wait for an election', () => {
-      const ms = worst((seed) => {
-        const stage = settled(seed);
-        const { first, second, leader } = robots(stage);
-        giveToken(stage, first);
-        leader.crash('fault', false);
-        body(second).become({ batteryPercent: 20 });
-        return waitOf(stage, second, scaled(10_000));
-      });
-      // REQUEST, TOKEN, ENTER, ADMIT; on a network all of them fit one slot.
-      const bound = radio === 'lan' ? slotMs : 4 * slotMs;
-      report('leader that does not hold', ms, bound);
-      expect(ms).toBeLessThanOrEqual(bound);
-    });
-
-    test('after the leader and the idle holder crash together', () => {
-      const bound = 2 * detectionMs + electionMs;
-      const ms = worst((seed) => {
-        const stage = settled(seed);
-        const { first, second, leader } = robots(stage);
-        giveToken(stage, first);
-        first.crash('fault', false);
-        leader.crash('fault', false);
-        body(second).become({ batteryPercent: 20 });
-        return waitOf(stage, second, scaled(10_000));
-      });
-      report('leader and holder', ms, bound);
-      expect(ms).toBeLessThanOrEqual(bound);
-    });
+    /** r1 crashes on the pad, where it was alone for `aloneMs`, and r2 then waited for `waitMs`. */
+    function crashOnPad(stage: Stage, aloneMs: number, waitMs: number): [Host, Host] {
+      const [first, second] = stage.swarm.robots as [Host, Host];
+      body(first).become({ batteryPercent: 20 });
+      waitOf(stage, first, scaled(5000));
+      if (aloneMs > 0) stage.run(aloneMs);
+      body(second).become({ batteryPercent: 20 });
+      stage.run(waitMs);
+      first.crash('fault', false);
+      return [first, second];
+    }
 
     test('after a robot crashes on the pad and is declared moved: its lease and one exchange', () => {
       const collisionMs = radio === 'lan' ? 0 : beatMs;
-      const bound = leaseMs + 8 * slotMs + collisionMs;
-      const ms = worst((seed) => {
+      expectWithin('robot on the pad', leaseMs + 8 * slotMs + collisionMs, (seed) => {
         const stage = settled(seed);
-        const { first, second } = robots(stage);
-        body(first).become({ batteryPercent: 20 });
-        waitOf(stage, first, scaled(5000));
-        stage.run(scaled(seed * 130));
-        body(second).become({ batteryPercent: 20 });
-        stage.run(scaled(400));
-        first.crash('fault', false);
-        return waitForPerson(stage, first, second, leaseMs);
+        return waitForPerson(stage, ...crashOnPad(stage, scaled(seed * 130), scaled(400)), leaseMs);
       });
-      report('robot on the pad', ms, bound);
-      expect(ms).toBeLessThanOrEqual(bound);
     });
 
     test('after a docked robot crashes and is declared moved: its docked lease, the time to reconnect, and two mints', () => {
       const mintMs = 2 * slotMs + answersMs;
       const bound = 180_000 + 19 * beatMs + slotMs + 2 * mintMs + 3 * slotMs;
-      const ms = worst((seed) => {
+      expectWithin('docked robot', bound, (seed) => {
         const stage = settled(seed, 1);
-        const { first, second } = robots(stage);
-        body(first).become({ batteryPercent: 20 });
-        waitOf(stage, first, scaled(5000));
-        body(second).become({ batteryPercent: 20 });
-        stage.run(10_000 + seed * 100);
-        first.crash('fault', false);
-        return waitForPerson(stage, first, second, 180_000);
+        return waitForPerson(stage, ...crashOnPad(stage, 0, 10_000 + seed * 100), 180_000);
       });
-      report('docked robot', ms, bound);
-      expect(ms).toBeLessThanOrEqual(bound);
-    });
-
-    test('after the token and the majority are lost: the timeout of the controller', () => {
-      const requestMs = 1.25 * (1.5 * beatMs + 4 * answersMs);
-      const bound = 20 * beatMs + 8 * answersMs + requestMs + 3 * slotMs;
-      const ms = worst((seed) => {
-        const stage = settled(seed);
-        const { first, second } = robots(stage);
-        giveToken(stage, first);
-        for (const robot of stage.swarm.robots) if (robot !== second) robot.crash('fault', false);
-        body(second).become({ batteryPercent: 20 });
-        return waitOf(stage, second, scaled(10_000));
-      });
-      report('token and majority', ms, bound);
-      expect(ms).toBeLessThanOrEqual(bound);
     });
 
     test('after a robot crashes on the pad and restarts off it, with no wait for its lease', () => {
       const bound = 6 * slotMs + answersMs;
-      const ms = worst((seed) => {
+      expectWithin('robot on the pad that starts again', bound, (seed) => {
         const stage = settled(seed);
-        const { first, second } = robots(stage);
-        body(first).become({ batteryPercent: 20 });
-        waitOf(stage, first, scaled(5000));
-        body(second).become({ batteryPercent: 20 });
-        stage.run(scaled(400));
-        first.crash('fault', false);
+        const [first, second] = crashOnPad(stage, 0, scaled(400));
         first.start();
         return waitOf(stage, second, scaled(10_000));
       });
-      report('robot on the pad that starts again', ms, bound);
-      expect(ms).toBeLessThanOrEqual(bound);
-      expect(bound).toBeLessThan(detectionMs + electionMs);
+      expect(bound).toBeLessThan(oneElectionMs);
     });
   },
 );

@@ -1,12 +1,10 @@
 /** A person takes a pad from the robot that is on it, in a whole swarm. */
 import { describe, expect, it } from 'vitest';
-import { CALM } from '../../sim/air/impairments.ts';
-import { FaultInjector } from '../../sim/faults/injector.ts';
 import type { RobotBody } from '../../sim/world/body.ts';
 import type { Host } from '../../sim/world/host.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { sampled } from '../support/campaign.ts';
-import { makeStage, type StageOptions } from './stage.ts';
+import { type LoggedEvent, makeLoggedStage, type StageOptions } from './stage.ts';
 
 /** `enter` and `renew` are one type of event. */
 type OfName<Name> = TraceEvent extends infer One
@@ -17,20 +15,9 @@ type OfName<Name> = TraceEvent extends infer One
     : never
   : never;
 
-interface LoggedEvent {
-  readonly host: Host;
-  readonly atMs: number;
-  readonly event: TraceEvent;
-}
-
 function begin(options: StageOptions) {
-  const stage = makeStage({ robots: 4, speed: 300, ...options });
-  const { swarm, schedule } = stage;
-  const logged: LoggedEvent[] = [];
-  swarm.observers.push({
-    onEvent: (host, event) => logged.push({ host, atMs: schedule.nowMs, event }),
-  });
-  const injector = new FaultInjector(swarm, { records: false, clearAir: CALM, log: null });
+  const stage = makeLoggedStage({ speed: 300, ...options });
+  const { swarm, schedule, logged, injector } = stage;
   const heard = <Name extends TraceEvent['event']>(name: Name, sinceMs: number) =>
     logged.filter(({ atMs, event }) => event.event === name && atMs >= sinceMs) as (LoggedEvent & {
       readonly event: OfName<Name>;

@@ -39,9 +39,7 @@ describe('all robots are admitted although', () => {
       run(2 * MINUTE_MS);
       expect(Math.min(...tally.entriesOf)).toBeGreaterThan(0);
     });
-  });
 
-  inCampaign(() => {
     test('frames take up to 250 ms, and overtake each other', () => {
       const { run, tally } = slowStage(50, 1, { impairments: { late: 1, lateMs: 200 } });
       run(5 * MINUTE_MS);

@@ -2,16 +2,19 @@
 import { nodeCrypto } from '../../firmware/platform/crypto.ts';
 import { CALM, type Impairments } from '../../sim/air/impairments.ts';
 import { type Checks, installChecks } from '../../sim/checks/checks.ts';
+import { FaultInjector } from '../../sim/faults/injector.ts';
 import { DecisionLedger } from '../../sim/faults/ledger.ts';
 import { Tally } from '../../sim/run/tally.ts';
 import { scenarioWith } from '../../sim/scenario/defaults.ts';
 import { memberIds } from '../../sim/scenario/scenario.ts';
 import { robotBodyOf } from '../../sim/world/body.ts';
+import type { Host } from '../../sim/world/host.ts';
 import { Schedule } from '../../sim/world/schedule.ts';
 import { Swarm } from '../../sim/world/swarm.ts';
 import type { SwarmOptions } from '../../sim/world/swarm-options.ts';
 import { RADIO_PROFILES } from '../../src/radio/profiles.ts';
 import { LAN_TIMING } from '../../src/radio/timing.ts';
+import type { TraceEvent } from '../../src/runtime/trace.ts';
 
 export interface Stage {
   readonly swarm: Swarm;
@@ -80,4 +83,22 @@ export function declareMoved(swarm: Swarm): void {
       robotBodyOf(robot)!.carryAway(60);
       reporter.command('release', pad, { moved: robot.name });
     }
+}
+
+export interface LoggedEvent {
+  readonly host: Host;
+  readonly atMs: number;
+  readonly event: TraceEvent;
+}
+
+/** A stage that logs the members' events, and into which the test injects faults. */
+export function makeLoggedStage(options: StageOptions) {
+  const stage = makeStage({ robots: 4, ...options });
+  const { swarm, schedule } = stage;
+  const logged: LoggedEvent[] = [];
+  swarm.observers.push({
+    onEvent: (host, event) => logged.push({ host, atMs: schedule.nowMs, event }),
+  });
+  const injector = new FaultInjector(swarm, { records: false, clearAir: CALM, log: null });
+  return { ...stage, logged, injector };
 }

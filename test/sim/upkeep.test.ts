@@ -27,9 +27,7 @@ inCampaign(() => {
     ];
     expect(failureOf('robots', script)).toBeNull();
   });
-});
 
-inCampaign(() => {
   test('a drained pad serves again after a forced leader change and a restart', () => {
     for (const guard of ['controller', 'robots'] as const) {
       const script: ScenarioEvent[] = [

@@ -6,7 +6,7 @@ import { DRIVE_MS, EXPIRY_MS, makeLab, phaseOf } from './lab.ts';
 
 function makeWake(options: Parameters<typeof makeLab>[0]) {
   const lab = makeLab(options);
-  const { swarm, r1, r2, run, moves } = lab;
+  const { swarm, r1, run } = lab;
   const pad = swarm.padControllers[0]!;
   r1.crash('fault', false);
   robotBodyOf(r1)!.putOnPad(0);
@@ -17,11 +17,6 @@ function makeWake(options: Parameters<typeof makeLab>[0]) {
       pad.command('charge');
       run(100);
       expect(pad.role!.describe().waking).toBe(true);
-    },
-    isNextSent(withinMs: number): boolean {
-      r2.command('charge');
-      run(withinMs);
-      return moves.includes('r2 approach');
     },
   };
 }

@@ -7,8 +7,8 @@ import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { vacancyLabel } from '../../../monitor/page/swarm/status.ts';
-import { pad } from '../../monitor/top/a-view.ts';
 import { chromiumForFile, openPage, picture, textOf } from '../../support/browser.ts';
+import { pad } from '../../support/fake-swarm.ts';
 import { startMonitor, TOKEN } from './monitored.ts';
 import { PATIENT, type Swarm, withSwarm } from './swarm.ts';
 

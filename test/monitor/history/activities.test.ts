@@ -2,8 +2,8 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { RobotView } from '../../../monitor/view/view.ts';
+import { robot } from '../../support/fake-swarm.ts';
 import { scratchFolder } from '../../support/scratch.ts';
-import { robot } from '../top/a-view.ts';
 import { START_MS, type Stage, stage } from './stage.ts';
 
 const scratch = scratchFolder();

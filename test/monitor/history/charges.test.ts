@@ -66,8 +66,7 @@ class Swarm {
   }
 
   state(given: MemberState): void {
-    const state = { boot: this.boot, ...given };
-    this.it.take({ what: 'state', kind: 'robots', id: 'r1', state, retained: false });
+    this.it.state({ boot: this.boot, ...given });
   }
 
   offline(retained = false): void {

@@ -6,7 +6,7 @@ import { DatabaseSync } from 'node:sqlite';
 import { describe, expect, it } from 'vitest';
 import type { HistoryOptions } from '../../../monitor/history/history.ts';
 import { scratchFolder } from '../../support/scratch.ts';
-import { anAlarm, event, START_MS, type Stage, stage } from './stage.ts';
+import { anAlarm, event, START_MS, type Stage, settle, stage } from './stage.ts';
 
 const folder = scratchFolder();
 let files = 0;
@@ -39,8 +39,7 @@ class Monitor {
       it.nowMs += SECOND;
       it.hear(event(it.nowMs + it.aheadMs, 'r1', 'exit', { ...entry, reason: 'done' }));
       it.nowMs += ms / count - SECOND;
-      it.history.flush();
-      while (it.history.trim());
+      settle(it);
     }
   }
 
@@ -218,9 +217,7 @@ it('rows dated in the future do not push newer rows out of a full history', () =
     for (let n = 0; n < 6000; n += 1) {
       it.nowMs += 30 * SECOND;
       it.history.event(event(it.nowMs + it.aheadMs, 'r1', name, { text: 'x'.repeat(400) }), null);
-      if (n % 200 !== 199) continue;
-      it.history.flush();
-      while (it.history.trim());
+      if (n % 200 === 199) settle(it);
     }
   };
   write('early');
@@ -249,8 +246,7 @@ it("a robot's wrong clock has no effect", () => {
   for (const [robot, t] of [['r1', 0] as const, ['r2', START_MS + YEAR] as const])
     it.hear(event(it.nowMs, robot, 'exit', { pad: `pad-${robot}`, t }));
   it.nowMs += DAY;
-  it.history.flush();
-  while (it.history.trim());
+  settle(it);
   const times = { fromMs: START_MS, untilMs: START_MS + 9000 };
   expect(it.history.queries.timeline(EVER, null).stays).toMatchObject([times, times]);
 });

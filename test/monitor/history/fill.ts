@@ -12,6 +12,7 @@ import { Recorder } from '../../../monitor/server/recorder.ts';
 import type { Telemetry } from '../../../monitor/view/telemetry.ts';
 import type { AlarmView } from '../../../monitor/view/view.ts';
 import type { EventName } from '../../../src/runtime/trace.ts';
+import { alarm } from '../../support/fake-swarm.ts';
 import { ingested } from '../../support/states.ts';
 import { newFold } from './stage.ts';
 
@@ -165,18 +166,11 @@ export function fillHistory({ path, robots, days, maxBytes, endMs }: FillOptions
 }
 
 function alarmOf({ id, zone }: { id: string; zone: string }, sinceMs: number): AlarmView {
-  return {
-    ...{
-      id: `member-silent:${id}`,
-      kind: 'member-silent',
-      code: 'member-offline',
-      severity: 'warning',
-      sinceMs,
-      zone,
-    },
-    ...{ member: id, pad: null, text: `${id} has sent no data for 2 minutes and may be offline` },
+  return alarm(`member-silent:${id}`, {
+    ...{ sinceMs, zone, member: id },
+    text: `${id} has sent no data for 2 minutes and may be offline`,
     mend: `Check that ${id} has power and can reach the broker. If you switched it off on purpose, acknowledge this alarm.`,
-  };
+  });
 }
 
 /** Queries an hour at a time, so that no list is truncated. */

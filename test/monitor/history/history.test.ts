@@ -6,7 +6,7 @@ import { DatabaseSync } from 'node:sqlite';
 import { describe, expect, it } from 'vitest';
 import { RowQueue, Statements } from '../../../monitor/history/rows.ts';
 import { scratchFolder } from '../../support/scratch.ts';
-import { anAlarm, event, START_MS, type Stage, stage } from './stage.ts';
+import { anAlarm, change, event, START_MS, type Stage, stage } from './stage.ts';
 
 const folder = scratchFolder();
 let files = 0;
@@ -38,7 +38,7 @@ describe('stays', () => {
   it('last from enter to exit, and include the fence', () => {
     const it = stage(newPath());
     const at = START_MS;
-    it.take({ what: 'state', kind: 'robots', id: 'r1', state: { zone: 'east' }, retained: false });
+    it.state({ zone: 'east' });
     hear(it, at, 'r1', 'enter', { pad: 'p1', fence: [2, 3], until: 3000 });
     hear(it, at + 500, 'r1', 'exit', { pad: 'p1', reason: 'full' });
     expect(it.history.queries.timeline(ALL, 'east').stays).toEqual([
@@ -96,21 +96,12 @@ describe('marks, alarms and commands', () => {
     history.event(event(START_MS + 2, 'r1', 'leader', { leader: 'r2', epoch: 4 }), 'east');
     history.event(event(START_MS + 3, 'r2', 'mint', { pad: 'p1', epoch: 4, reason: 'lost' }), null);
     history.flush();
-    expect(history.queries.timeline(ALL, null).marks).toEqual([
-      ...[{ atMs: START_MS, what: 'election', from: 'r1', pad: null, epoch: null }].map((mark) => ({
-        ...mark,
-        text: expect.any(String),
-      })),
-      {
-        ...{ atMs: START_MS + 1, what: 'leader', from: 'r2', pad: null, epoch: 4 },
-        text: expect.any(String),
-      },
-      {
-        ...{ atMs: START_MS + 3, what: 'mint', from: 'r2', pad: 'p1', epoch: 4 },
-        text: expect.any(String),
-      },
-    ]);
     const { marks } = history.queries.timeline(ALL, null);
+    expect(marks.map(({ text: _, ...mark }) => mark)).toEqual([
+      { atMs: START_MS, what: 'election', from: 'r1', pad: null, epoch: null },
+      { atMs: START_MS + 1, what: 'leader', from: 'r2', pad: null, epoch: 4 },
+      { atMs: START_MS + 3, what: 'mint', from: 'r2', pad: 'p1', epoch: 4 },
+    ]);
     expect(marks.map(({ text }) => text)).toMatchInlineSnapshot(`
       [
         "r1 starts an election",
@@ -412,10 +403,7 @@ describe('files that are no history', () => {
   });
 
   it("does not modify another application's database", () => {
-    const path = newPath();
-    const other = new DatabaseSync(path);
-    other.exec('CREATE TABLE events (day TEXT)');
-    other.close();
+    const path = change(newPath(), 'CREATE TABLE events (day TEXT)');
     expect(refusal(path)).toMatchInlineSnapshot(
       `"<folder>/history.sqlite is not a Roost history: move it, or choose another file with --history"`,
     );
@@ -461,12 +449,6 @@ function written(path: string, events: number, bytes = 400): void {
     history.event(event(START_MS + n, 'r1', 'body', { filling: 'x'.repeat(bytes) }), null);
   history.event(event(START_MS, 'r2', 'leader', { leader: 'r2', epoch: 4 }), 'east');
   history.close();
-}
-
-function change(path: string, sql: string): void {
-  const database = new DatabaseSync(path);
-  database.exec(sql);
-  database.close();
 }
 
 describe('a file of another version, or one that was damaged', () => {

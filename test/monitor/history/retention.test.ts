@@ -7,17 +7,12 @@ import { describe, expect, it } from 'vitest';
 import { TABLES } from '../../../monitor/history/schema.ts';
 import { RELEASES } from '../../released/releases.ts';
 import { scratchFolder } from '../../support/scratch.ts';
-import { anAlarm, event, START_MS, type Stage, stage } from './stage.ts';
+import { anAlarm, change, event, START_MS, type Stage, settle, stage } from './stage.ts';
 
 const folder = scratchFolder();
 const MB = 2 ** 20;
 const DAY_MS = 86_400_000;
 const EVER = { fromMs: 0, toMs: 2 * START_MS };
-
-function settle({ history }: Stage): void {
-  history.flush();
-  while (history.trim());
-}
 
 describe('in a full history', () => {
   const full = () =>
@@ -58,17 +53,11 @@ describe('in a full history', () => {
   it("a robot's charges give its battery levels where the samples are gone", () => {
     const it = full();
     const entry = { pad: 'p1', fence: [1, 1] };
-    it.take({ what: 'state', kind: 'robots', id: 'r1', state: { battery: 20 }, retained: false });
+    it.state({ battery: 20 });
     it.hear(event(it.nowMs, 'r1', 'enter', entry));
     for (const battery of [40, 60, 90]) {
       it.nowMs += 60_000;
-      it.take({
-        what: 'state',
-        kind: 'robots',
-        id: 'r1',
-        state: { phase: 'charging', battery },
-        retained: false,
-      });
+      it.state({ phase: 'charging', battery });
     }
     it.hear(event(it.nowMs, 'r1', 'exit', { ...entry, reason: 'done' }));
     const levels = () => {
@@ -191,15 +180,15 @@ describe('a charge that an earlier release recorded during a rollback', () => {
   function rolledBack(name: string): string {
     const path = join(folder, name);
     stage(path).history.close();
-    const database = new DatabaseSync(path);
-    database.exec(`
+    return change(
+      path,
+      `
       INSERT INTO stays (at_ms, until_ms, pad, robot, epoch, counter) VALUES
         (${START_MS + 1000}, ${START_MS + 5000}, 'p1', 'r1', 1, 7),
         (${START_MS + 6000}, ${START_MS + 9000}, 'p1', 'r2', 1, 8);
       INSERT INTO events (at_ms, member, event, pad, what) VALUES
-        (${START_MS + 5000}, 'r1', 'exit', 'p1', '{"fence":[1,7],"reason":"done"}')`);
-    database.close();
-    return path;
+        (${START_MS + 5000}, 'r1', 'exit', 'p1', '{"fence":[1,7],"reason":"done"}')`,
+    );
   }
 
   function outcomesIn(path: string): string[] {
@@ -207,13 +196,6 @@ describe('a charge that an earlier release recorded during a rollback', () => {
     const { charges } = history.queries.charges(EVER);
     history.close();
     return charges.map(({ robot, outcome }) => `${robot} ${outcome}`);
-  }
-
-  function change(path: string, sql: string): string {
-    const database = new DatabaseSync(path);
-    database.exec(sql);
-    database.close();
-    return path;
   }
 
   it('gets its outcome at the next upgrade, and keeps it after the events expire', () => {

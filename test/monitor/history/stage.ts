@@ -1,14 +1,16 @@
 /** A history for a test: in a file of its own, with a clock that is moved by hand. */
 
+import { DatabaseSync } from 'node:sqlite';
 import { History, type HistoryOptions } from '../../../monitor/history/history.ts';
 import { Recorder } from '../../../monitor/server/recorder.ts';
 import { SteadyFold } from '../../../monitor/server/steady-fold.ts';
 import { SwarmFold } from '../../../monitor/view/fold.ts';
-import type { Telemetry } from '../../../monitor/view/telemetry.ts';
+import type { MemberState, Telemetry } from '../../../monitor/view/telemetry.ts';
 import type { AlarmView } from '../../../monitor/view/view.ts';
 import type { HistoryEvent } from '../../../monitor/view/wire.ts';
 import { receivedWord } from '../../../src/runtime/received.ts';
 import type { EventRecord } from '../../../src/runtime/trace.ts';
+import { alarm } from '../../support/fake-swarm.ts';
 
 export const START_MS = 1_800_000_000_000;
 
@@ -23,6 +25,8 @@ export interface Stage {
   /** Passes a message through the fold, which follows the stays. */
   take(telemetry: Telemetry): void;
   hear(event: Omit<HistoryEvent, 'id'>): void;
+  /** Passes on a live state of r1. */
+  state(state: MemberState): void;
 }
 
 export function newFold(startedAtMs: number, corridors: Iterable<string> = []): SwarmFold {
@@ -61,6 +65,8 @@ export function stage(
   };
   it.hear = ({ from, what }) =>
     it.take({ what: 'event', kind: 'robots', id: from, event: what as EventRecord });
+  it.state = (state) =>
+    it.take({ what: 'state', kind: 'robots', id: 'r1', state, retained: false });
   return it;
 }
 
@@ -85,16 +91,25 @@ export function event(
 }
 
 export function anAlarm(id: string, sinceMs: number): AlarmView {
-  return {
-    ...{
-      id,
-      kind: 'member-silent',
-      code: 'member-offline',
-      severity: 'warning',
-      sinceMs,
-      zone: 'east',
-      member: 'r3',
-    },
-    ...{ pad: null, text: 'r3 is silent', mend: 'look at r3' },
-  };
+  return alarm(id, {
+    sinceMs,
+    zone: 'east',
+    member: 'r3',
+    text: 'r3 is silent',
+    mend: 'look at r3',
+  });
+}
+
+/** Writes what is queued, and deletes what is over the limits. */
+export function settle({ history }: Stage): void {
+  history.flush();
+  while (history.trim());
+}
+
+/** Runs SQL on a file that no history has open. */
+export function change(path: string, sql: string): string {
+  const database = new DatabaseSync(path);
+  database.exec(sql);
+  database.close();
+  return path;
 }

@@ -1,6 +1,6 @@
 /** What an owner is told, and when, in virtual time. */
 
-import { describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import type { Failure } from '../../../monitor/notify/outbox.ts';
 import { discordFailure } from '../../../monitor/notify/webhook.ts';
 import { inCampaign } from '../../support/campaign.ts';
@@ -17,9 +17,13 @@ const ALL_SILENT = alarm('all-silent:east', { kind: 'member-silent', member: nul
 const RAISED_AND_CLEARED = ['raised member-silent:r1', 'cleared member-silent:r1'];
 const DOWN: Failure = { kind: 'unavailable', reason: 'connection refused' };
 
+let stage: NotifierStage;
+beforeEach(() => {
+  stage = new NotifierStage();
+});
+
 describe('one cause', () => {
   it('is one message when raised and one when cleared, however long it lasts', async () => {
-    const stage = new NotifierStage();
     await stage.hold(12, DEAD);
     expect(stage.active).toEqual([DEAD.id]);
     await stage.hold(HOUR, { ...DEAD, text: 'reworded' });
@@ -30,7 +34,6 @@ describe('one cause', () => {
   });
 
   it('carries a consequence that appeared first', async () => {
-    const stage = new NotifierStage();
     await stage.hold(8, STARVING);
     await stage.hold(MINUTE, DEAD, CAUSED);
     await stage.hold(5 * MINUTE);
@@ -39,7 +42,6 @@ describe('one cause', () => {
   });
 
   it('covers a consequence that appears later and ends a minute after it', async () => {
-    const stage = new NotifierStage();
     await stage.hold(MINUTE, DEAD);
     await stage.hold(MINUTE, DEAD, CAUSED);
     await stage.hold(65, STARVING);
@@ -48,14 +50,12 @@ describe('one cause', () => {
   });
 
   it('does not hide a consequence that stays', async () => {
-    const stage = new NotifierStage();
     await stage.hold(MINUTE, DEAD, CAUSED);
     await stage.hold(2 * MINUTE, STARVING);
     expect(stage.target.lines).toEqual([...RAISED_AND_CLEARED, `raised ${STARVING.id}`]);
   });
 
   it('clears together with a consequence that was reported before it', async () => {
-    const stage = new NotifierStage();
     await stage.hold(MINUTE, STARVING);
     await stage.hold(MINUTE, DEAD, CAUSED);
     await stage.hold(MINUTE, DEAD);
@@ -64,14 +64,12 @@ describe('one cause', () => {
   });
 
   it('is reported again, once, when it becomes critical', async () => {
-    const stage = new NotifierStage();
     for (const severity of ['warning', 'critical', 'warning', 'critical'] as const)
       await stage.hold(MINUTE, { ...DEAD, severity });
     expect(stage.target.received.map(({ priority }) => priority)).toEqual([3, 5]);
   });
 
   it('is reported and cleared for each code of a member', async () => {
-    const stage = new NotifierStage();
     const bin = alarm('member-alarm:r1', { member: 'r1', code: 'program-alarm' });
     await stage.hold(MINUTE, bin);
     await stage.hold(MINUTE, bin, { ...bin, id: 'member-alarm:r1:no-charge', code: 'no-charge' });
@@ -84,7 +82,6 @@ describe('one cause', () => {
   });
 
   it('is not repeated when a restarted monitor gives it another ID', async () => {
-    const stage = new NotifierStage();
     const dry = alarm('member-alarm:r1:no-charge', { member: 'r1', code: 'no-charge' });
     await stage.hold(MINUTE, dry);
     await stage.hold(HOUR, { ...dry, id: 'member-alarm:r1' });
@@ -92,7 +89,6 @@ describe('one cause', () => {
   });
 
   it('is cleared before the next alarm with its ID is reported, however often it returns', async () => {
-    const stage = new NotifierStage();
     const codes = Array.from({ length: 8 }, (_, n) => (n % 2 ? 'no-charge' : 'gauge-biased'));
     for (const code of codes)
       await stage.hold(3 * MINUTE, alarm('member-alarm:r1', { member: 'r1', code }));
@@ -102,7 +98,6 @@ describe('one cause', () => {
   });
 
   it('is not reported again when its robot returns with a low battery', async () => {
-    const stage = new NotifierStage();
     await stage.hold(MINUTE, { ...DEAD, severity: 'warning' });
     await stage.hold(MINUTE, { ...DEAD, text: BACK }, CAUSED);
     await stage.hold(35, STARVING);
@@ -110,7 +105,6 @@ describe('one cause', () => {
   });
 
   it('is only logged if it lasts a few seconds, with harmless control characters', async () => {
-    const stage = new NotifierStage();
     await stage.hold(5, { ...DEAD, text: 'a\u001b[2J\nb' });
     await stage.hold(HOUR);
     expect(stage.target.lines).toEqual([]);
@@ -123,7 +117,6 @@ describe('one cause', () => {
 
 describe('many alarms', () => {
   it('are grouped when they come in a burst, even beyond the cap of the view', async () => {
-    const stage = new NotifierStage();
     const all = Array.from({ length: 2000 }, (_, n) => alarm(`member-alarm:x${n}`));
     for (let count = 250; count < all.length; count += 250)
       await stage.hold(1, ...all.slice(0, count));
@@ -136,7 +129,6 @@ describe('many alarms', () => {
   it.each([2, 15, 45, 4 * MINUTE, 20 * MINUTE])(
     'an alarm that flaps every %i s all night is reported, in a few messages',
     async (seconds) => {
-      const stage = new NotifierStage();
       for (let at = 0; at < 8 * HOUR; at += 2 * seconds) {
         await stage.hold(seconds, DEAD);
         await stage.hold(seconds);
@@ -151,7 +143,6 @@ describe('many alarms', () => {
   );
 
   it('are limited to a message a minute, and none is left out', async () => {
-    const stage = new NotifierStage();
     const ids = Array.from({ length: 240 }, (_, n) => `member-alarm:x${n}`);
     for (const id of ids) await stage.hold(15, alarm(id));
     await stage.hold(10 * MINUTE);
@@ -166,7 +157,6 @@ describe('many alarms', () => {
 
 describe('an alarm that the rate limit holds back', () => {
   it('is reported as the problem that it was, even if its robot has returned', async () => {
-    const stage = new NotifierStage();
     const others = Array.from({ length: 12 }, (_, n) => alarm(`member-alarm:x${n}`));
     for (let n = 1; n <= others.length; n += 1) await stage.hold(11, ...others.slice(0, n));
     await stage.hold(11, ...others, DEAD, CAUSED);
@@ -183,7 +173,6 @@ describe('an alarm is not cleared', () => {
   it.each([{ online: false }, { online: null, unknown: 'no-data' }])(
     'because its robot is lost: %j',
     async (lost) => {
-      const stage = new NotifierStage();
       await stage.hold(MINUTE, STARVING);
       Object.assign(stage.members.r2!, lost);
       await stage.hold(HOUR);
@@ -195,7 +184,6 @@ describe('an alarm is not cleared', () => {
   );
 
   it('by a restart of the monitor, nor repeated', async () => {
-    const stage = new NotifierStage();
     // The broker retains `online` for a robot that hangs.
     stage.members.r1!.stale = true;
     const slow = alarm('token-old', { pad: 'p1' });
@@ -211,7 +199,6 @@ describe('an alarm is not cleared', () => {
     alarm('long-wait:r1', { pad: 'p1' }),
     alarm('pad-out-of-service:p1', { member: null, pad: 'p1' }),
   ])('by a restart, although $kind takes five minutes to detect', async (slow) => {
-    const stage = new NotifierStage();
     await stage.hold(MINUTE, slow);
     stage.restart();
     await stage.hold(5 * MINUTE + 30);
@@ -223,7 +210,6 @@ describe('an alarm is not cleared', () => {
   });
 
   it('by a restart while a robot still occupies the pad that others wait for', async () => {
-    const stage = new NotifierStage();
     const stay = alarm('long-wait:p1', { member: 'r1', pad: 'p1' });
     Object.assign(stage.members.p1!, { occupant: { robot: 'r1' }, queue: [{ robot: 'r2' }] });
     await stage.hold(MINUTE, stay);
@@ -236,7 +222,6 @@ describe('an alarm is not cleared', () => {
   });
 
   it('while the broker is down, which is reported itself', async () => {
-    const stage = new NotifierStage();
     stage.members.r1!.online = false;
     await stage.hold(MINUTE, DEAD);
     stage.broker.up = false;
@@ -253,7 +238,6 @@ describe('an alarm is not cleared', () => {
   });
 
   it('unless it ended while the monitor was stopped', async () => {
-    const stage = new NotifierStage();
     await stage.hold(MINUTE, DEAD);
     stage.restart();
     await stage.hold(15);
@@ -263,7 +247,6 @@ describe('an alarm is not cleared', () => {
 
 describe('a monitor whose computer was suspended', () => {
   it('waits for the members to be heard again, and then reports those that are not', async () => {
-    const stage = new NotifierStage();
     await stage.hold(MINUTE);
     stage.nowMs += HOUR * 1000;
     for (const member of Object.values(stage.members)) member.online = null;
@@ -275,7 +258,7 @@ describe('a monitor whose computer was suspended', () => {
 });
 
 describe('a planned shutdown', () => {
-  async function shutDown(stage: NotifierStage, ids: readonly string[]): Promise<void> {
+  async function shutDown(ids: readonly string[]): Promise<void> {
     for (const id of ids) {
       stage.notifier.onStopAccepted(id);
       await stage.hold(2, ...stage.alarms);
@@ -285,8 +268,7 @@ describe('a planned shutdown', () => {
   }
 
   it('sends no notification, even if the broker stops and the monitor restarts', async () => {
-    const stage = new NotifierStage();
-    await shutDown(stage, ['r1', 'r2', 'r3', 'p1']);
+    await shutDown(['r1', 'r2', 'r3', 'p1']);
     await stage.hold(HOUR, ALL_SILENT);
     stage.restart();
     await stage.hold(HOUR, ALL_SILENT);
@@ -296,8 +278,7 @@ describe('a planned shutdown', () => {
   });
 
   it('is followed by a quiet start', async () => {
-    const stage = new NotifierStage();
-    await shutDown(stage, ['r1', 'r2', 'r3', 'p1']);
+    await shutDown(['r1', 'r2', 'r3', 'p1']);
     await stage.hold(HOUR, ALL_SILENT);
     Object.assign(stage.members.r1!, { online: true, boot: 2 });
     await stage.hold(
@@ -310,17 +291,15 @@ describe('a planned shutdown', () => {
   });
 
   it('does not clear the alarm of a robot that died before it', async () => {
-    const stage = new NotifierStage();
     stage.members.r1!.online = false;
     await stage.hold(MINUTE, DEAD);
-    await shutDown(stage, ['r2', 'r3', 'p1']);
+    await shutDown(['r2', 'r3', 'p1']);
     await stage.hold(HOUR, ALL_SILENT);
     expect(stage.target.lines).toEqual([`raised ${DEAD.id}`]);
   });
 
   it('hides neither a member that fails to start again nor a later crash', async () => {
-    const stage = new NotifierStage();
-    await shutDown(stage, ['r1', 'r2', 'r3', 'p1']);
+    await shutDown(['r1', 'r2', 'r3', 'p1']);
     await stage.hold(HOUR, ALL_SILENT);
     for (const id of ['r1', 'r2', 'r3'])
       Object.assign(stage.members[id]!, { online: true, boot: 2 });
@@ -348,7 +327,6 @@ describe('a planned shutdown', () => {
 
 describe('a target that fails', () => {
   it.each([MINUTE, HOUR, 23 * HOUR])('gets everything in order after %i s', async (seconds) => {
-    const stage = new NotifierStage();
     stage.target.failure = DOWN;
     await stage.hold(20, DEAD);
     await stage.hold(seconds - 10);
@@ -365,7 +343,6 @@ describe('a target that fails', () => {
   });
 
   it('gets what was undelivered after a restart of the monitor', async () => {
-    const stage = new NotifierStage();
     stage.target.failure = 'hangs';
     await stage.hold(20, DEAD);
     await stage.hold(20);
@@ -379,7 +356,6 @@ describe('a target that fails', () => {
 
   inCampaign(() => {
     it('learns of active alarms after days, from a summary', async () => {
-      const stage = new NotifierStage();
       stage.target.failure = DOWN;
       await stage.hold(48 * HOUR, DEAD);
       expect(stage.target.attempts).toBeLessThan(350);
@@ -391,7 +367,6 @@ describe('a target that fails', () => {
   });
 
   it('is retried after an attempt that throws', async () => {
-    const stage = new NotifierStage();
     stage.target.failure = 'throws';
     await stage.hold(20, DEAD);
     stage.target.failure = null;
@@ -400,7 +375,6 @@ describe('a target that fails', () => {
   });
 
   it('has a bounded queue', async () => {
-    const stage = new NotifierStage();
     stage.target.failure = DOWN;
     for (let n = 0; n < 50; n += 1) await stage.hold(5 * MINUTE, alarm(`member-alarm:x${n}`));
     expect(stage.saved!.outboxes[0]!.queue).toHaveLength(20);
@@ -411,7 +385,6 @@ describe('a target that fails', () => {
   });
 
   it('is not retried before the time that it asked for', async () => {
-    const stage = new NotifierStage();
     stage.target.failure = { ...DOWN, retryAfterMs: 120_000 };
     await stage.hold(125, DEAD);
     expect(stage.target.attempts).toBe(1);
@@ -423,7 +396,6 @@ describe('a target that fails', () => {
     ['rejected', 2],
     ['misconfigured', 4],
   ] as const)('gives up soon when %s, and sends later notifications', async (kind, attempts) => {
-    const stage = new NotifierStage();
     stage.target.failure = { kind, reason: 'HTTP 4xx' };
     await stage.hold(HOUR / 2, DEAD);
     expect(stage.target.attempts).toBeLessThanOrEqual(attempts);
@@ -433,7 +405,6 @@ describe('a target that fails', () => {
   });
 
   it('that keeps refusing gets one request in five minutes, however many alarms arise', async () => {
-    const stage = new NotifierStage();
     stage.target.failure = { kind: 'misconfigured', reason: 'HTTP 403' };
     for (let n = 0; n < 60; n += 1) await stage.hold(MINUTE, alarm(`member-alarm:x${n}`));
     // The first retry comes after one minute.
@@ -441,7 +412,6 @@ describe('a target that fails', () => {
   });
 
   it.each([30, 4 * MINUTE])('loses nothing if it answers 404 for %i s', async (seconds) => {
-    const stage = new NotifierStage();
     stage.target.failure = { kind: 'misconfigured', reason: 'HTTP 404' };
     await stage.hold(seconds, DEAD);
     stage.target.failure = null;
@@ -450,7 +420,6 @@ describe('a target that fails', () => {
   });
 
   it('that Discord has deleted gets one request an hour', async () => {
-    const stage = new NotifierStage();
     stage.target.failure = discordFailure(404);
     for (let n = 0; n < 9; n += 1) await stage.hold(10 * MINUTE, alarm(`member-alarm:x${n}`));
     expect(stage.target.attempts).toBe(2);
@@ -458,7 +427,6 @@ describe('a target that fails', () => {
   });
 
   it('may answer 404 for a moment at the end of a long outage', async () => {
-    const stage = new NotifierStage();
     stage.target.failure = DOWN;
     await stage.hold(HOUR, DEAD);
     stage.target.failure = { kind: 'misconfigured', reason: 'HTTP 404' };

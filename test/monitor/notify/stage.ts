@@ -93,9 +93,8 @@ export class NotifierStage {
 
   private open(): Notifier {
     const log = (text: string) => void this.logged.push(text);
-    return new Notifier({
-      ...{ swarm: 'orchard', targets: [this.target, this.other], log: { info: log, warn: log } },
-      ...{ nowMs: () => this.nowMs, wallMs: () => this.nowMs, newId: () => `n${this.nowMs}` },
+    return newNotifier(() => this.nowMs, [this.target, this.other], {
+      log: { info: log, warn: log },
       saved: this.saved,
       save: (state) => {
         this.saved = JSON.parse(JSON.stringify(state));
@@ -105,4 +104,16 @@ export class NotifierStage {
       },
     });
   }
+}
+
+/** A notifier on a virtual clock. By default, it saves and logs nothing. */
+export function newNotifier(
+  nowMs: () => number,
+  targets: readonly Target[],
+  options: Partial<ConstructorParameters<typeof Notifier>[0]> = {},
+): Notifier {
+  return new Notifier({
+    ...{ swarm: 'orchard', targets, nowMs, wallMs: nowMs, newId: () => `n${nowMs()}` },
+    ...{ saved: null, save() {}, onActive() {}, log: { info() {}, warn() {} }, ...options },
+  });
 }

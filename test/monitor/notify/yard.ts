@@ -1,7 +1,7 @@
-import { Notifier, type NotifierState } from '../../../monitor/notify/notifier.ts';
+import type { Notifier, NotifierState } from '../../../monitor/notify/notifier.ts';
 import type { SentState } from '../../support/states.ts';
 import { Stage, THREE_AND_A_PAD } from '../view/stage.ts';
-import { FakeTarget } from './stage.ts';
+import { FakeTarget, newNotifier } from './stage.ts';
 
 const LED = { zone: 'east', leader: 'r3', epoch: 1, boot: 1 };
 
@@ -21,19 +21,12 @@ export class Yard {
   }
 
   open(): Notifier {
-    return new Notifier({
-      swarm: 'orchard',
-      targets: [this.target],
+    return newNotifier(() => this.seconds * 1000, [this.target], {
       listed: THREE_AND_A_PAD.map(({ id }) => id),
       saved: this.saved,
       save: (state) => {
         this.saved = state;
       },
-      log: { info() {}, warn() {} },
-      onActive() {},
-      nowMs: () => this.seconds * 1000,
-      wallMs: () => this.seconds * 1000,
-      newId: () => 'id',
     });
   }
 

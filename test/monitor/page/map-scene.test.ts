@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { sceneOf } from '../../../monitor/page/swarm/map-scene.ts';
 import type { SwarmView } from '../../../monitor/view/view.ts';
-import { pad, robot, view } from '../top/a-view.ts';
+import { pad, robot, view } from '../../support/fake-swarm.ts';
 
 const byId = <One extends { readonly id: string }>(all: readonly One[]) =>
   Object.fromEntries(all.map((one) => [one.id, one]));

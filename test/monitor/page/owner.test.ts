@@ -4,8 +4,7 @@ import { commandsTo } from '../../../monitor/page/swarm/command-options.ts';
 import { screen } from '../../../monitor/top/screen.ts';
 import { INITIAL_STATE } from '../../../monitor/top/state.ts';
 import type { PadView, RobotView, SwarmView } from '../../../monitor/view/view.ts';
-import { fakeSwarm } from '../../support/fake-swarm.ts';
-import { pad, robot, view } from '../top/a-view.ts';
+import { fakeSwarm, pad, robot, view } from '../../support/fake-swarm.ts';
 import { alarmOf } from './sample.ts';
 import { NOW_MS, openMonitor } from './text-page.ts';
 

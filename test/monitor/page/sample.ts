@@ -4,14 +4,12 @@ import type { ChargesAnswer } from '../../../monitor/view/charges.ts';
 import type { LogbookEntry } from '../../../monitor/view/logbook.ts';
 import type { AlarmView } from '../../../monitor/view/view.ts';
 import type { CommandsAnswer, TimelineAnswer } from '../../../monitor/view/wire.ts';
+import { alarm } from '../../support/fake-swarm.ts';
 
 const MINUTE_MS = 60_000;
 
 export function alarmOf(change: Partial<AlarmView>): AlarmView {
-  return {
-    id: 'member-silent:r1',
-    kind: 'member-silent',
-    code: 'member-offline',
+  return alarm('member-silent:r1', {
     severity: 'critical',
     sinceMs: Date.now() - 65_000,
     zone: 'east',
@@ -20,7 +18,7 @@ export function alarmOf(change: Partial<AlarmView>): AlarmView {
     text: 'r1 went offline on p1',
     mend: 'Check where it is.',
     ...change,
-  };
+  });
 }
 
 /** Answers history requests with ten logbook entries, and battery levels with a gap. */

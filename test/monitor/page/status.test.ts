@@ -5,7 +5,7 @@ import { vacancyLabel } from '../../../monitor/page/swarm/status.ts';
 import { tabTitle } from '../../../monitor/page/tab-title.ts';
 import { statusOf } from '../../../monitor/view/members.ts';
 import type { AlarmView, PadView, RobotView } from '../../../monitor/view/view.ts';
-import { pad, robot, view } from '../top/a-view.ts';
+import { pad, robot, alarm as someAlarm, view } from '../../support/fake-swarm.ts';
 
 test.each<[Partial<RobotView>, string | null]>([
   [{}, 'charging'],
@@ -42,18 +42,8 @@ test.each<[Partial<PadView>, Partial<RobotView>, boolean]>([
 });
 
 test('the tab title counts causes, and never shows alarms that may be out of date', () => {
-  const alarm = (id: string, change: Partial<AlarmView> = {}): AlarmView => ({
-    ...{
-      id,
-      kind: 'member-silent',
-      code: 'member-offline',
-      severity: 'critical',
-      sinceMs: 0,
-      zone: null,
-      pad: null,
-    },
-    ...{ member: id, text: `${id} is offline`, mend: '', ...change },
-  });
+  const alarm = (id: string, change: Partial<AlarmView> = {}) =>
+    someAlarm(id, { severity: 'critical', text: `${id} is offline`, ...change });
   const titleOf = (alarms: AlarmView[], why: string | null = null, omittedAlarms = 0) =>
     tabTitle(
       { ...view(), swarm: 's', alarms, omittedAlarms },

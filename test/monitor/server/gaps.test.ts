@@ -1,6 +1,6 @@
 /** What the monitor says about the time in which it was stopped, or had no broker. */
 import { join } from 'node:path';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { History } from '../../../monitor/history/history.ts';
 import { CATCH_UP_MS } from '../../../monitor/view/records.ts';
 import { scratchFolder } from '../../support/scratch.ts';
@@ -91,10 +91,8 @@ class Site {
   }
 
   private start(atMs: number): void {
-    const now = () => this.stage?.nowMs ?? atMs;
-    const file = { path: this.path, keepMs: null, maxBytes: 64e6, onWarning() {} };
-    this.history = new History({ ...file, wallMs: now, monoMs: now });
-    this.stage = new MonitorStage({ history: this.history }, atMs);
+    this.stage = new MonitorStage({}, atMs, this.path);
+    this.history = this.stage.history;
     this.connect();
   }
 
@@ -111,9 +109,13 @@ class Site {
   }
 }
 
+let site: Site;
+beforeEach(async () => {
+  site = await Site.watching();
+});
+
 describe.each(['monitor', 'broker'] as const)('after a gap of the %s', (cause) => {
   test('the timeline, the series and the logbook have the same gap', async () => {
-    const site = await Site.watching();
     const fromMs = site.stage.nowMs;
     await site.gap(cause, 3 * MINUTE_MS);
     await site.wait(MINUTE_MS);
@@ -128,7 +130,6 @@ describe.each(['monitor', 'broker'] as const)('after a gap of the %s', (cause) =
   });
 
   test('an alarm that continues is one alarm with its true start', async () => {
-    const site = await Site.watching();
     site.set('p1', BLOCKED);
     await site.wait(MINUTE_MS);
     const { sinceMs } = site.alarms('pad-blocked').shown[0]!;
@@ -149,7 +150,6 @@ describe.each(['monitor', 'broker'] as const)('after a gap of the %s', (cause) =
   });
 
   test('an alarm that ended in it has an unknown end, and its return is a new alarm', async () => {
-    const site = await Site.watching();
     site.set('p1', BLOCKED);
     await site.wait(MINUTE_MS);
     const untilMs = site.stage.nowMs;
@@ -165,7 +165,6 @@ describe.each(['monitor', 'broker'] as const)('after a gap of the %s', (cause) =
   });
 
   test('an alarm that began in it has an unknown start', async () => {
-    const site = await Site.watching();
     await site.gap(cause, 3 * MINUTE_MS, () => site.set('p1', BLOCKED));
     await site.wait(5000);
     const marked = [{ isSinceUnknown: true }];
@@ -173,7 +172,6 @@ describe.each(['monitor', 'broker'] as const)('after a gap of the %s', (cause) =
   });
 
   test('an alarm that takes a while to detect again keeps its start', async () => {
-    const site = await Site.watching();
     site.set('r1', { ...QUEUED, waiting: { ...QUEUED.waiting, reason: 'pad-blocked' } });
     await site.wait(2 * MINUTE_MS);
     const { sinceMs } = site.alarms('queue-stalled').shown[0]!;
@@ -186,7 +184,6 @@ describe.each(['monitor', 'broker'] as const)('after a gap of the %s', (cause) =
   });
 
   test('a hold or a wait that ended or began in it has an unknown duration', async () => {
-    const site = await Site.watching();
     site.set('r1', { phase: 'working', held: true });
     site.set('r2', QUEUED);
     await site.wait(MINUTE_MS + 1000);
@@ -203,7 +200,6 @@ describe.each(['monitor', 'broker'] as const)('after a gap of the %s', (cause) =
   });
 
   test('a charge that began in it gets its start from the robot', async () => {
-    const site = await Site.watching();
     const fromMs = site.stage.nowMs;
     const pads = [{ pad: 'p1', holder: 'r1', occupied: true, fence: [1, 5] }];
     const charging = { phase: 'charging', battery: 60, pads, admittedAtMs: { p1: fromMs } };
@@ -215,7 +211,6 @@ describe.each(['monitor', 'broker'] as const)('after a gap of the %s', (cause) =
   });
 
   test('a robot that died elsewhere keeps its alarm, and no pad may be occupied', async () => {
-    const site = await Site.watching();
     site.kill('r1');
     await site.wait(MINUTE_MS);
     const { sinceMs } = site.alarms('member-offline').shown[0]!;
@@ -230,7 +225,6 @@ describe.each(['monitor', 'broker'] as const)('after a gap of the %s', (cause) =
 });
 
 test('a pause of the monitor, as on a sleeping laptop, is a gap', async () => {
-  const site = await Site.watching();
   const fromMs = site.stage.nowMs;
   site.stage.nowMs += 10 * MINUTE_MS;
   await site.wait(1000);
@@ -238,7 +232,6 @@ test('a pause of the monitor, as on a sleeping laptop, is a gap', async () => {
 });
 
 test('a full disk is a gap, and an alarm that begins meanwhile is recorded afterward', async () => {
-  const site = await Site.watching();
   site.failWrites();
   site.set('p1', BLOCKED);
   await site.wait(MINUTE_MS);
@@ -247,7 +240,6 @@ test('a full disk is a gap, and an alarm that begins meanwhile is recorded after
 });
 
 test('the waits of the last ten minutes outlast a restart, and then expire', async () => {
-  const site = await Site.watching();
   site.set('r1', QUEUED);
   site.stage.event('r1', 'request', { pad: 'p1' });
   await site.wait(136_000);
@@ -261,7 +253,6 @@ test('the waits of the last ten minutes outlast a restart, and then expire', asy
 });
 
 test("a battery's extremes and its last level are the same in every range", async () => {
-  const site = await Site.watching();
   for (const battery of [16, 89, 90, 40]) {
     site.set('r1', { phase: 'working', battery });
     await site.wait(battery === 16 ? 30_000 : 3000);
@@ -283,7 +274,6 @@ test("a battery's extremes and its last level are the same in every range", asyn
 });
 
 test('the logbook and the timeline count the same time as waiting', async () => {
-  const site = await Site.watching();
   site.set('r1', { ...QUEUED, working: true });
   await site.wait(23_000);
   site.set('r1', QUEUED);
@@ -307,7 +297,6 @@ test.each([
   ['robots/r1/cmd/release', 'an operator released it'],
   ['robots/r1/cmd/hold', 'an operator sent it away'],
 ])('after %s, a turn has ended because %s', async (topic, cause) => {
-  const site = await Site.watching();
   const { stage } = site;
   stage.event('r1', 'enter', { pad: 'p1', fence: [1, 1] });
   site.set('r1', { phase: 'charging', battery: 60 });

@@ -2,7 +2,6 @@
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { History } from '../../../monitor/history/history.ts';
 import { readLogbookReply } from '../../../monitor/server/logbook-requests.ts';
 import type { LogbookEntry } from '../../../monitor/view/logbook.ts';
 import { CATCH_UP_MS } from '../../../monitor/view/records.ts';
@@ -232,14 +231,8 @@ test("a logbook has the member's alarms and the swarm's, but not another member'
 });
 
 test('a hold keeps its start and its sender across a restart, and beyond the range', async () => {
-  const start = (atMs: number): MonitorStage => {
-    let stage: MonitorStage | null = null;
-    const now = () => stage?.nowMs ?? atMs;
-    const file = { path: join(scratch, 'hold.sqlite'), keepMs: null, maxBytes: 64e6 };
-    const history = new History({ ...file, wallMs: now, monoMs: now, onWarning() {} });
-    stage = new MonitorStage({ history }, atMs);
-    return connected(stage);
-  };
+  const start = (atMs: number) =>
+    connected(new MonitorStage({}, atMs, join(scratch, 'hold.sqlite')));
   const held = { phase: 'working', held: true };
   const first = await watching(start(START_MS));
   send(first, 'robots/r1/cmd/hold', { by: 'alice', reason: 'open day' });

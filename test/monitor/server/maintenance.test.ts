@@ -1,7 +1,6 @@
 /** Maintenance in the logbook, from the members' states and events. */
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { History } from '../../../monitor/history/history.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { askLogbook } from './ask-logbook.ts';
 import { MonitorStage, START_MS } from './stage.ts';
@@ -48,15 +47,7 @@ test('an update is logged once, even if the monitor restarts before and after it
   const path = join(scratch, 'history.sqlite');
   const counts: number[] = [];
   for (const software of [FIRST, SECOND, SECOND]) {
-    const history = new History({
-      path,
-      keepMs: null,
-      maxBytes: 64e6,
-      wallMs: () => START_MS,
-      monoMs: () => 0,
-      onWarning() {},
-    });
-    const stage = new MonitorStage({ history });
+    const stage = new MonitorStage({}, START_MS, path);
     stage.state('r1', { software });
     counts.push(logged(stage, 'r1').length);
     await stage.monitor.close();

@@ -36,10 +36,13 @@ export class MonitorStage {
   private timers: Timer[] = [];
   private transactions = 0;
 
-  constructor(options: Partial<MonitorOptions> = {}, startMs = START_MS) {
+  constructor(options: Partial<MonitorOptions> = {}, startMs = START_MS, historyPath?: string) {
     this.nowMs = startMs;
     this.history = new History({
-      ...{ path: ':memory:', keepMs: 86_400_000, maxBytes: 64e6 },
+      ...(historyPath
+        ? { path: historyPath, keepMs: null }
+        : { path: ':memory:', keepMs: 86_400_000 }),
+      maxBytes: 64e6,
       wallMs: () => this.nowMs,
       monoMs: () => this.nowMs,
       onWarning: (text) => this.logged.push(text),

@@ -4,8 +4,8 @@ import type { Paint } from '../../../monitor/top/fit.ts';
 import { type Frame, screen } from '../../../monitor/top/screen.ts';
 import { INITIAL_STATE, type TopState } from '../../../monitor/top/state.ts';
 import { waitText } from '../../../monitor/view/format.ts';
-import type { AlarmView, SwarmView } from '../../../monitor/view/view.ts';
-import { NOW_MS, pad, robot, view } from './a-view.ts';
+import type { SwarmView } from '../../../monitor/view/view.ts';
+import { alarm, NOW_MS, pad, robot, view } from '../../support/fake-swarm.ts';
 
 const plain: Paint = (_tone, text) => text;
 
@@ -44,20 +44,6 @@ const busy = view({
     }),
     pad('p2', { fault: 'the relay is welded', fence: null }),
   ],
-});
-
-const alarm = (id: string, change: Partial<AlarmView> = {}): AlarmView => ({
-  id,
-  kind: 'member-silent',
-  code: 'member-offline',
-  severity: 'warning',
-  sinceMs: NOW_MS - 65_000,
-  zone: 'main',
-  member: id,
-  pad: null,
-  text: `nothing is heard of ${id}`,
-  mend: 'look at its battery and its radio',
-  ...change,
 });
 
 describe('the screen', () => {

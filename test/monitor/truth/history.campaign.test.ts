@@ -4,7 +4,7 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import type { Queries } from '../../../monitor/history/queries.ts';
 import { appendColumns, NOTHING, withBreaks } from '../../../monitor/page/charts/columns.ts';
 import { batteryPlot, waitPlot } from '../../../monitor/page/charts/plots.ts';
-import { isPartial } from '../../../monitor/view/gaps.ts';
+import { isPartial } from '../../../monitor/view/format.ts';
 import type { LogbookEntry } from '../../../monitor/view/logbook.ts';
 import type { SeriesName, Uncertainty } from '../../../monitor/view/wire.ts';
 import { parseScenario } from '../../../sim/file/read.ts';

@@ -9,12 +9,13 @@ import type { SwarmConfig } from '../../../firmware/settings/swarm-config.ts';
 import { foldOptions } from '../../../monitor/host/new-fold.ts';
 import { Ingest } from '../../../monitor/ingest/ingest.ts';
 import type { Notification } from '../../../monitor/notify/notification.ts';
-import { Notifier, type NotifierState } from '../../../monitor/notify/notifier.ts';
+import type { Notifier, NotifierState } from '../../../monitor/notify/notifier.ts';
 import { SwarmFold } from '../../../monitor/view/fold.ts';
 import { Run } from '../../../sim/run/run.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import type { Observer } from '../../../sim/world/observer.ts';
 import type { Swarm } from '../../../sim/world/swarm.ts';
+import { newNotifier } from '../notify/stage.ts';
 import { SimulatedBroker } from './broker.ts';
 
 /** The longest step that the notifier counts in full. */
@@ -60,21 +61,16 @@ export class MonitoredRun {
       this.notifications.push(notification);
       return null;
     };
-    this.notifier = new Notifier({
+    this.notifier = newNotifier(() => this.nowMs, [{ label: 'the owner', send }], {
       swarm: 'z1',
-      targets: [{ label: 'the owner', send }],
       listed: this.swarm.hosts.map(({ name }) => name),
       saved: this.saved,
-      log: { info: () => {}, warn: () => {} },
       save: (state) => {
         this.saved = state;
       },
       onActive: ({ length }) => {
         this.activeAlarms = length;
       },
-      nowMs: () => this.nowMs,
-      wallMs: () => this.nowMs,
-      newId: () => `n${this.nowMs}`,
     });
   }
 

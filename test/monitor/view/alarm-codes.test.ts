@@ -2,18 +2,19 @@
 
 import { describe, expect, test } from 'vitest';
 import { withBystanders } from '../../../src/protocol/index.ts';
-import { Stage, THREE_AND_A_BARE_PAD } from './stage.ts';
+import { calm as calmSwarm, LED, Stage, THREE_AND_A_BARE_PAD } from './stage.ts';
 
-const LED = { leader: 'r3', epoch: 2, boot: 1 };
 const IDS = ['r1', 'r2', 'r3', 'p1'];
 
-function calm(): Stage {
-  const stage = new Stage({ silentAfterMs: 1e9 }).online(...IDS);
-  for (const id of IDS) stage.state(id, LED);
-  return stage.at(20);
-}
+const calm = () => calmSwarm({ silentAfterMs: 1e9 }).at(20);
 
 const codes = ({ view }: Stage) => view.alarms.map(({ code }) => code);
+
+/** A calm swarm, a second after r1 has published this state. */
+const afterState = (state: object) =>
+  calm()
+    .state('r1', { ...LED, ...state })
+    .at(21);
 
 describe('a code from a member', () => {
   test('selects the wording, whatever the text is', () => {
@@ -49,19 +50,15 @@ describe('a code from a member', () => {
 
   test("keeps a program's text from being mistaken for another alarm", () => {
     const alarm = { alarm: 'no charge flows on p1', alarmCode: 'program-alarm' };
-    expect(
-      calm()
-        .state('r1', { ...LED, ...alarm })
-        .at(21).view.alarms,
-    ).toMatchObject([{ code: 'program-alarm', pad: null, text: 'r1: no charge flows on p1' }]);
+    expect(afterState(alarm).view.alarms).toMatchObject([
+      { code: 'program-alarm', pad: null, text: 'r1: no charge flows on p1' },
+    ]);
   });
 
   test.each(['of-a-later-release', 'constructor', 'broker-down'])(
     '%s is only passed on',
     (code) => {
-      const { view } = calm()
-        .state('r1', { ...LED, alarm: 'hot', alarmCode: code })
-        .at(21);
+      const { view } = afterState({ alarm: 'hot', alarmCode: code });
       expect(view.alarms).toMatchObject([
         { code, kind: 'member-alarm', severity: 'warning', text: 'r1: hot' },
       ]);

@@ -2,16 +2,9 @@
 import { expect, test } from 'vitest';
 import { ALARM_KINDS } from '../../../monitor/view/view.ts';
 import type { SentState } from '../../support/states.ts';
-import { Stage, THREE_AND_A_PAD } from './stage.ts';
+import { calm, Stage, THREE_AND_A_PAD } from './stage.ts';
 
 const seen = new Set<string>();
-
-/** A swarm in which all is well: r3 leads in epoch 2. */
-function calm(): Stage {
-  const stage = new Stage().online('r1', 'r2', 'r3', 'p1');
-  for (const id of ['r1', 'r2', 'r3', 'p1']) stage.state(id, { leader: 'r3', epoch: 2, boot: 1 });
-  return stage;
-}
 
 /** All that are up, in lines. */
 function alarms(stage: Stage): string {

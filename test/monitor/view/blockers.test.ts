@@ -1,10 +1,9 @@
 /** Causes that a virtual robot or pad cannot produce, and what happens when a cause ends. */
 import { expect, test } from 'vitest';
 import type { SentState } from '../../support/states.ts';
-import { Stage, THREE_AND_A_PAD } from './stage.ts';
+import { LED, Stage, THREE_AND_A_PAD } from './stage.ts';
 import { describeAlarms } from './watcher.ts';
 
-const LED = { leader: 'r3', epoch: 2, boot: 1 };
 const OBSTRUCTED = {
   ...LED,
   contact: true,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readBridge } from '../../../monitor/ingest/bridge.ts';
+import { readBridge } from '../../../monitor/ingest/state.ts';
 import { Stage } from './stage.ts';
 
 const DOWN = { up: false, reason: 'the login was refused' };

@@ -1,8 +1,7 @@
 /** A docked lease lasts for minutes, so the view must not rely on its end to correct lost events. */
 import { expect, test } from 'vitest';
-import { START_MS, Stage, THREE_AND_A_PAD } from './stage.ts';
+import { LED, START_MS, Stage, THREE_AND_A_PAD } from './stage.ts';
 
-const LED = { leader: 'r3', epoch: 2, boot: 1 };
 const ENTRY = { pad: 'p1', fence: [2, 3] };
 
 function renew(stage: Stage): Stage {

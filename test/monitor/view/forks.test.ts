@@ -1,9 +1,8 @@
 /** A forked zone has one alarm, which explains those that follow from it. */
 import { expect, test } from 'vitest';
-import { Notifier } from '../../../monitor/notify/notifier.ts';
 import { isRemoved } from '../../../monitor/view/members.ts';
 import type { SentState } from '../../support/states.ts';
-import { FakeTarget } from '../notify/stage.ts';
+import { FakeTarget, newNotifier } from '../notify/stage.ts';
 import { Stage } from './stage.ts';
 
 const FORK = 'member-alarm:east:members-disagree';
@@ -91,19 +90,7 @@ test('a member that only lags behind is not reported as a fork', () => {
 test('a fork is notified once, and its join ends every alarm without removing a robot', async () => {
   const stage = new Stage({ expected: EXPECTED }).online(...IDS);
   const target = new FakeTarget();
-  const nowMs = () => stage.view.atMs;
-  const log = { info: () => {}, warn: () => {} };
-  const notifier = new Notifier({
-    swarm: 'orchard',
-    targets: [target],
-    log,
-    nowMs,
-    wallMs: nowMs,
-    newId: () => String(nowMs()),
-    saved: null,
-    save: () => {},
-    onActive: () => {},
-  });
+  const notifier = newNotifier(() => stage.view.atMs, [target]);
   for (let second = 1; second < 600; second += 1) {
     for (const id of IDS)
       stage.state(id, second < 200 ? { ...sideOf(id), ...DISAGREES } : joinedState(id));

@@ -1,7 +1,7 @@
 /** A robot that stays on a pad without responding is one problem, with one root alarm. */
 
 import { expect, test } from 'vitest';
-import { readState } from '../../../monitor/ingest/state.ts';
+import { MEMBER_STATE } from '../../../monitor/ingest/state.ts';
 import { commandsTo } from '../../../monitor/page/swarm/command-options.ts';
 import { isOver } from '../../../monitor/view/alarm-end.ts';
 import type { SentState } from '../../support/states.ts';
@@ -120,7 +120,7 @@ test('a docked robot that restarts raises an alarm only if it does not return', 
 
 test('the alarm is raised even if the pad knows the robot only by its number', () => {
   const stage = running()
-    .state('p1', readState(left({ p1: '#4' }))!)
+    .state('p1', MEMBER_STATE.read(left({ p1: '#4' }))!)
     .at(1);
   expect(stage.view.alarms).toMatchObject([
     { code: CODE, text: expect.stringMatching(/^A robot/) },

@@ -1,7 +1,7 @@
 /** Members with several links: their status, and the alarms about them. */
 
 import { expect, test } from 'vitest';
-import { readState } from '../../../monitor/ingest/state.ts';
+import { MEMBER_STATE } from '../../../monitor/ingest/state.ts';
 import { Stage } from './stage.ts';
 
 const LOST = 'redundancy lost: udp is down';
@@ -13,11 +13,13 @@ const alarmsOf = ({ view }: Stage) =>
 
 test('the view has the links of a member that reports some', () => {
   const links = [{ name: 'udp', transport: 'udp', up: false, reason: 'it is silent' }];
-  const stage = new Stage().state('r1', readState({ links })!).state('r2', readState({})!);
+  const stage = new Stage()
+    .state('r1', MEMBER_STATE.read({ links })!)
+    .state('r2', MEMBER_STATE.read({})!);
   expect(stage.view.robots.r1!.links).toEqual(links);
   expect(stage.view.robots.r2).not.toHaveProperty('links');
   expect(stage.state('r1', {}).view.robots.r1).not.toHaveProperty('links');
-  expect(readState({ links: [{ name: 'udp' }] })).toBeUndefined();
+  expect(MEMBER_STATE.read({ links: [{ name: 'udp' }] })).toBeUndefined();
 });
 
 test('members that lost the same link share one alarm, which hides no other', () => {

@@ -1,7 +1,7 @@
 /** Display names in the view, in alarms, in notifications and in the terminal. */
 
 import { expect, test } from 'vitest';
-import { readState } from '../../../monitor/ingest/state.ts';
+import { MEMBER_STATE } from '../../../monitor/ingest/state.ts';
 import { createNotification } from '../../../monitor/notify/notification.ts';
 import { truncate } from '../../../monitor/top/fit.ts';
 import { screen } from '../../../monitor/top/screen.ts';
@@ -52,7 +52,7 @@ test('a published name that is ambiguous is shown with the ID', () => {
 test.each(['\u001b[2J', 'x'.repeat(41), 7, {}])(
   'a state with the name %j is read without it',
   (name) => {
-    expect(readState({ name, battery: 5 })).toEqual({ name: null, battery: 5 });
+    expect(MEMBER_STATE.read({ name, battery: 5 })).toEqual({ name: null, battery: 5 });
   },
 );
 

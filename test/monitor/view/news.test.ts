@@ -1,6 +1,6 @@
 /** News are true: what is told of robots, pads and the broker when messages come late, are missing, or all come at once. */
 import { describe, expect, test } from 'vitest';
-import { Stage } from './stage.ts';
+import { calm as calmSwarm, Stage } from './stage.ts';
 
 const EXPECTED = [
   ...['r1', 'r2', 'r3'].map((id) => ({ kind: 'robots', id, zone: 'east' }) as const),
@@ -8,12 +8,7 @@ const EXPECTED = [
 ];
 const ALL = EXPECTED.map(({ id }) => id);
 
-/** Three robots and two pads, all well. */
-function calm(): Stage {
-  const stage = new Stage({ expected: EXPECTED }).online(...ALL);
-  for (const id of ALL) stage.state(id, { leader: 'r3', epoch: 2, boot: 1 });
-  return stage.at(20);
-}
+const calm = () => calmSwarm({ expected: EXPECTED }).at(20);
 
 const texts = (stage: Stage) => stage.view.alarms.map(({ text }) => text);
 

@@ -5,10 +5,9 @@ import { fleetCommands } from '../../../monitor/page/swarm/command-options.ts';
 import { robotLine } from '../../../monitor/top/robot-lines.ts';
 import { statusOf } from '../../../monitor/view/members.ts';
 import type { SentState } from '../../support/states.ts';
-import { Stage } from './stage.ts';
+import { LED, Stage } from './stage.ts';
 
 const MEMBERS = ['r1', 'r2', 'r3', 'p1'];
-const LED = { leader: 'r3', epoch: 2, boot: 1 };
 const PARKED = { ...LED, phase: 'parked', battery: 85, parkedBy: 'operator' };
 const ON_CABLE = {
   ...LED,

@@ -1,9 +1,8 @@
 /** Unknown is not offline, and old is not online. */
 import { expect, test } from 'vitest';
-import { START_MS, Stage } from './stage.ts';
+import { LED, START_MS, Stage } from './stage.ts';
 
 const DAY_MS = 86_400_000;
-const LED = { leader: 'r3', epoch: 2, boot: 1 };
 
 function retained(stage: Stage, id: string, t: number, more = {}): Stage {
   const kind = id.startsWith('p') ? 'pads' : 'robots';

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { outageOf } from '../../../monitor/view/outage.ts';
 import type { PadView } from '../../../monitor/view/view.ts';
-import { pad, robot, view } from '../top/a-view.ts';
+import { pad, robot, view } from '../../support/fake-swarm.ts';
 import { Stage, THREE_AND_A_PAD } from './stage.ts';
 
 const LED = { leader: 'r1', epoch: 2, boot: 1 };

@@ -1,6 +1,6 @@
 /** Outdated members and programs' errors, from the published state to the view. */
 import { expect, test } from 'vitest';
-import { readState } from '../../../monitor/ingest/state.ts';
+import { MEMBER_STATE } from '../../../monitor/ingest/state.ts';
 import { outdatedMembers } from '../../../monitor/view/outdated.ts';
 import { START_MS, Stage } from './stage.ts';
 
@@ -16,7 +16,7 @@ const earlier = (change: object) => ({ software: { ...CURRENT, installedAtMs: 10
 
 function stageWith(state: object): Stage {
   const same = { software: CURRENT };
-  return new Stage().state('r1', readState(state)!).state('r2', same).state('r3', same);
+  return new Stage().state('r1', MEMBER_STATE.read(state)!).state('r2', same).state('r3', same);
 }
 
 test.each<[string, object, string]>([
@@ -77,7 +77,9 @@ test.each(['program', 'settings'])(
   (part) => {
     const kept = earlier({ installedAtMs: 3000, [part]: 'b2', [`${part}AtMs`]: 1000 });
     const current = { software: { ...CURRENT, [`${part}AtMs`]: 2000 } };
-    const stage = new Stage().state('r1', readState(kept)!).state('r2', readState(current)!);
+    const stage = new Stage()
+      .state('r1', MEMBER_STATE.read(kept)!)
+      .state('r2', MEMBER_STATE.read(current)!);
     expect([...outdatedMembers(stage.at(1).view).keys()]).toEqual(['r1']);
   },
 );

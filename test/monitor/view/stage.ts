@@ -33,6 +33,17 @@ export const OPTIONS: FoldOptions = {
   driftBoundPpm: 1000,
 };
 
+/** r3 leads in epoch 2. */
+export const LED = { leader: 'r3', epoch: 2, boot: 1 };
+
+/** A swarm in which all is well. */
+export function calm(options: Partial<FoldOptions> = {}): Stage {
+  const ids = (options.expected ?? THREE_AND_A_PAD).map(({ id }) => id);
+  const stage = new Stage(options).online(...ids);
+  for (const id of ids) stage.state(id, LED);
+  return stage;
+}
+
 export class Stage {
   readonly fold: SwarmFold;
   private nowMs = START_MS;

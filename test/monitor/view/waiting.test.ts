@@ -2,9 +2,8 @@
 import { expect, test } from 'vitest';
 import { waitText } from '../../../monitor/view/format.ts';
 import type { WaitReport } from '../../../src/runtime/reason-text.ts';
-import { Stage, THREE_AND_A_PAD } from './stage.ts';
+import { LED, Stage, THREE_AND_A_PAD } from './stage.ts';
 
-const LED = { leader: 'r3', epoch: 2, boot: 1 };
 const STARTING = { reason: 'pad-starting', secondsLeft: 60 };
 
 function calm(stage = new Stage()): Stage {

@@ -75,10 +75,7 @@ test('random and burst loss take one decision per copy', () => {
     impairments: { loss: 0.5, burst: { begin: 0.1, end: 0.1, loss: 0.8 } },
     decisions,
   });
-  stage.sendAt(0, 0);
-  stage.sendAt(1, 2);
-  stage.sendAt(2, 0);
-  stage.timeline.run();
+  stage.play([0, 0], [1, 2], [2, 0]);
   expect(asked).toEqual([
     ['lose', 0, 1, expect.closeTo(0.9, 12)],
     ['lose', 0, 2, 0.5],

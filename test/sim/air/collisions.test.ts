@@ -1,17 +1,8 @@
 /** Who gets what when frames overlap. All on the plain radio: a byte is a millisecond. */
 import { describe, expect, test } from 'vitest';
-import type { ListenBeforeTalk } from '../../../src/radio/profile.ts';
-import { CUT_OFF, PLAIN, Stage } from './stage.ts';
+import { LISTENING as BRIEF_LISTENING, CUT_OFF, PLAIN, Stage } from './stage.ts';
 
-const LISTENING: ListenBeforeTalk = {
-  senseDbm: -90,
-  turnaroundMs: 0.2,
-  slotMs: 1,
-  minExponent: 3,
-  maxExponent: 5,
-  tries: 8,
-  afterwards: 'drop',
-};
+const LISTENING = { ...BRIEF_LISTENING, tries: 8 };
 
 /** A, B and C in a row: A and C do not hear each other. */
 function row(profile = PLAIN): Stage {
@@ -23,64 +14,30 @@ function row(profile = PLAIN): Stage {
 
 describe('hidden terminals: A and C cannot hear each other, B hears both', () => {
   test('B loses both', () => {
-    const stage = row();
-    stage.sendAt(0, 0);
-    stage.sendAt(20, 2);
-    stage.timeline.run();
+    const stage = row().play([0, 0], [20, 2]);
     expect(stage.at(1)).toEqual(['0 collision', '2 collision']);
     expect(stage.at(0)).toEqual(['2 faded']);
     expect(stage.at(2)).toEqual(['0 faded']);
   });
 
-  test('B gets the stronger when it is louder by the capture threshold', () => {
+  test.each([
+    ['the first frame, louder by the capture threshold', 0, 6.1, 20, ['0', '2 collision']],
+    ['neither just below the capture threshold', 0, 5.9, 20, ['0 collision', '2 collision']],
+    ['a stronger frame that begins in the preamble', 2, 10, 4, ['0 collision', '2']],
+    ['neither if a stronger one begins after it', 2, 10, 6, ['0 collision', '2 collision']],
+  ])('B gets %s', (_, louder, gainDb, secondMs, fates) => {
     const stage = row();
-    stage.air.setGain(0, 1, 6.1);
-    stage.sendAt(0, 0);
-    stage.sendAt(20, 2);
-    stage.timeline.run();
-    expect(stage.at(1)).toEqual(['0', '2 collision']);
+    stage.air.setGain(louder, 1, gainDb);
+    expect(stage.play([0, 0], [secondMs, 2]).at(1)).toEqual(fates);
   });
 
-  test('B loses both just below the capture threshold', () => {
-    const stage = row();
-    stage.air.setGain(0, 1, 5.9);
-    stage.sendAt(0, 0);
-    stage.sendAt(20, 2);
-    stage.timeline.run();
-    expect(stage.at(1)).toEqual(['0 collision', '2 collision']);
-  });
-
-  test('a later, stronger frame is captured during the preamble, and destroys both after it', () => {
-    const during = row();
-    during.air.setGain(2, 1, 10);
-    during.sendAt(0, 0);
-    during.sendAt(4, 2);
-    during.timeline.run();
-    expect(during.at(1)).toEqual(['0 collision', '2']);
-
-    const after = row();
-    after.air.setGain(2, 1, 10);
-    after.sendAt(0, 0);
-    after.sendAt(6, 2);
-    after.timeline.run();
-    expect(after.at(1)).toEqual(['0 collision', '2 collision']);
-  });
-
-  test('listening does not prevent a collision with a hidden sender', () => {
+  test.each([
+    ['a hidden sender', CUT_OFF],
+    ['a sender below the carrier threshold', -35],
+  ])('listening does not prevent a collision with %s', (_, gainDb) => {
     const stage = row({ ...PLAIN, listenBeforeTalk: LISTENING });
-    stage.sendAt(0, 0);
-    stage.sendAt(20, 2);
-    stage.timeline.run();
-    expect(stage.at(1)).toEqual(['0 collision', '2 collision']);
-  });
-
-  test('listening does not prevent a collision with a sender below the carrier threshold', () => {
-    const stage = row({ ...PLAIN, listenBeforeTalk: LISTENING });
-    stage.air.setGain(0, 2, -35);
-    stage.sendAt(0, 0);
-    stage.sendAt(20, 2);
-    stage.timeline.run();
-    expect(stage.at(1)).toEqual(['0 collision', '2 collision']);
+    stage.air.setGain(0, 2, gainDb);
+    expect(stage.play([0, 0], [20, 2]).at(1)).toEqual(['0 collision', '2 collision']);
   });
 });
 
@@ -91,9 +48,7 @@ test('listening prevents collisions between stations in range', () => {
     stations: 3,
   });
   for (const stage of [deafened, listening]) {
-    stage.sendAt(0, 0);
-    stage.sendAt(20, 2);
-    stage.timeline.run();
+    stage.play([0, 0], [20, 2]);
   }
   expect(deafened.at(1)).toEqual(['0 collision', '2 collision']);
   expect(listening.at(1)).toEqual(['0', '2']);
@@ -108,11 +63,7 @@ test('interference is the sum of simultaneous signals in milliwatts', () => {
     stage.air.setGain(4, 3, -20);
     stage.air.setGain(1, 3, -7);
     stage.air.setGain(2, 3, -7);
-    stage.sendAt(0, 0, 40);
-    stage.sendAt(10, 1, 5);
-    stage.sendAt(secondMs, 2, 5);
-    stage.sendAt(30, 4, 5);
-    stage.timeline.run();
+    stage.play([0, 0, 40], [10, 1, 5], [secondMs, 2, 5], [30, 4, 5]);
     return stage.at(3);
   };
   expect(outcome(12)).toContain('0 collision');
@@ -123,10 +74,7 @@ test('an inaudible signal still disturbs a barely audible one', () => {
   const stage = new Stage({ profile: PLAIN, stations: 3 });
   stage.air.setGain(0, 2, -39);
   stage.air.setGain(1, 2, -41);
-  stage.sendAt(0, 0);
-  stage.sendAt(10, 1);
-  stage.sendAt(100, 0);
-  stage.timeline.run();
+  stage.play([0, 0], [10, 1], [100, 0]);
   expect(stage.at(2)).toEqual(['0 collision', '1 faded', '0']);
 });
 
@@ -134,9 +82,7 @@ test('reception is decided separately for each receiver', () => {
   const stage = new Stage({ profile: PLAIN, stations: 5 });
   stage.air.setGain(0, 3, CUT_OFF);
   stage.air.setGain(1, 4, -20);
-  stage.sendAt(0, 0);
-  stage.sendAt(10, 1);
-  stage.timeline.run();
+  stage.play([0, 0], [10, 1]);
   expect(stage.at(2)).toEqual(['0 collision', '1 collision']);
   expect(stage.at(3)).toEqual(['0 faded', '1']);
   expect(stage.at(4)).toEqual(['0', '1 collision']);
@@ -145,9 +91,7 @@ test('reception is decided separately for each receiver', () => {
 test('a link may work in one direction only', () => {
   const stage = new Stage({ profile: PLAIN, stations: 2 });
   stage.air.setGain(1, 0, -41);
-  stage.sendAt(0, 0);
-  stage.sendAt(100, 1);
-  stage.timeline.run();
+  stage.play([0, 0], [100, 1]);
   expect(stage.at(1)).toEqual(['0']);
   expect(stage.at(0)).toEqual(['1 faded']);
 });
@@ -159,19 +103,14 @@ describe('half-duplex', () => {
     ['contains it', 0, 40, 10, 5],
   ])('a frame that %s is not heard', (_what, otherMs, otherBytes, ownMs, ownBytes) => {
     const stage = new Stage({ profile: PLAIN, stations: 2 });
-    stage.sendAt(otherMs, 1, otherBytes);
-    stage.sendAt(ownMs, 0, ownBytes);
-    stage.sendAt(100, 1);
-    stage.timeline.run();
+    stage.play([otherMs, 1, otherBytes], [ownMs, 0, ownBytes], [100, 1]);
     expect(stage.at(0)).toEqual(['1 deaf', '1']);
   });
 
   test('a station misses a frame that began while it was sending', () => {
     const stage = new Stage({ profile: PLAIN, stations: 3 });
     stage.air.setGain(0, 2, CUT_OFF);
-    stage.sendAt(0, 0, 10);
-    stage.sendAt(5, 1, 40);
-    stage.timeline.run();
+    stage.play([0, 0, 10], [5, 1, 40]);
     expect(stage.at(0)).toEqual(['1 deaf']);
     expect(stage.at(2)).toEqual(['0 faded', '1']);
   });
@@ -179,10 +118,7 @@ describe('half-duplex', () => {
   test('a station that has finished sending receives a new frame over a faint earlier one', () => {
     const stage = new Stage({ profile: PLAIN, stations: 3 });
     stage.air.setGain(1, 0, -20);
-    stage.sendAt(0, 1, 60);
-    stage.sendAt(10, 0, 5);
-    stage.sendAt(30, 2, 10);
-    stage.timeline.run();
+    stage.play([0, 1, 60], [10, 0, 5], [30, 2, 10]);
     expect(stage.at(0)).toEqual(['2', '1 deaf']);
   });
 
@@ -191,9 +127,7 @@ describe('half-duplex', () => {
       profile: { medium: 'switched', hopMs: 40, mtuBytes: 99, receivedDbm: 0, sensitivityDbm: -40 },
       stations: 3,
     });
-    lan.sendAt(0, 0);
-    lan.sendAt(10, 1);
-    lan.timeline.run();
+    lan.play([0, 0], [10, 1]);
     expect(lan.heard().map(({ heard, atMs }) => [heard, atMs])).toEqual([
       [1, 40],
       [2, 40],
@@ -208,15 +142,12 @@ describe('a cut link', () => {
     const stage = new Stage({ profile: PLAIN, stations: 3 });
     stage.air.setLink(0, 1, false);
     stage.air.setGain(0, 1, 30);
-    stage.sendAt(0, 0);
-    stage.sendAt(100, 1);
-    stage.timeline.run();
+    stage.play([0, 0], [100, 1]);
     expect(stage.at(1)).toEqual(['0 cut']);
     expect(stage.at(2)).toEqual(['0', '1']);
     expect(stage.at(0)).toEqual(['1']);
     stage.air.setLink(0, 1, true);
-    stage.sendAt(200, 0);
-    stage.timeline.run();
+    stage.play([200, 0]);
     expect(stage.at(1)).toEqual(['0 cut', '0']);
   });
 
@@ -235,9 +166,7 @@ describe('a cut link', () => {
   test('carries no interference', () => {
     const stage = new Stage({ profile: PLAIN, stations: 3 });
     stage.air.setLink(2, 1, false);
-    stage.sendAt(0, 0);
-    stage.sendAt(10, 2);
-    stage.timeline.run();
+    stage.play([0, 0], [10, 2]);
     expect(stage.at(1)).toEqual(['0', '2 cut']);
   });
 
@@ -255,8 +184,7 @@ describe('a cut link', () => {
     stage.air.setLink(0, 1, false);
     stage.air.setGain(0, 2, -40.1);
     stage.air.setGain(0, 3, -40);
-    stage.sendAt(0, 0);
-    stage.timeline.run();
+    stage.play([0, 0]);
     expect([1, 2, 3].map((station) => stage.at(station))).toEqual([['0 cut'], ['0 faded'], ['0']]);
   });
 });

@@ -27,8 +27,7 @@ test('calm air delivers identical bytes without a random decision', () => {
 describe('an impairment with probability 1', () => {
   test('loss drops every copy', () => {
     const stage = stageIn({ loss: 1 });
-    stage.sendAt(0, 0);
-    stage.timeline.run();
+    stage.play([0, 0]);
     expect(stage.at(1)).toEqual(['0 struck']);
     expect(stage.at(2)).toEqual(['0 struck']);
   });
@@ -92,11 +91,7 @@ describe('an impairment with probability 1', () => {
 
   test('a merge prepends a frame to the next', () => {
     const stage = stageIn({ merges: 1 });
-    stage.sendAt(0, 0, 3);
-    stage.sendAt(10, 2, 2);
-    stage.sendAt(20, 0, 1);
-    stage.sendAt(30, 0, 1);
-    stage.timeline.run();
+    stage.play([0, 0, 3], [10, 2, 2], [20, 0, 1], [30, 0, 1]);
     expect(stage.at(1)).toEqual(['0 merged', '2', '0 merged', '0']);
     const atOne = stage.heard().filter(({ heard }) => heard === 1);
     expect([...atOne[0]!.bytes]).toEqual([0, 0, 0, 2, 2]);
@@ -110,9 +105,7 @@ describe('an impairment with probability 1', () => {
       stage.air.impairments = { ...CALM };
       stage.air.stationDown(2);
     });
-    stage.sendAt(10, 0, 1);
-    stage.sendAt(20, 0, 1);
-    stage.timeline.run();
+    stage.play([10, 0, 1], [20, 0, 1]);
     const sizesAt = (station: number) =>
       stage.heard().flatMap(({ heard, bytes }) => (heard === station ? [bytes.length] : []));
     expect(sizesAt(1)).toEqual([4, 1]);

@@ -2,17 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { ListenBeforeTalk, SharedProfile } from '../../../src/radio/profile.ts';
 import { RADIO_PROFILES } from '../../../src/radio/profiles.ts';
-import { frame, PLAIN, SeededDecisions, Stage } from './stage.ts';
-
-const LISTENING: ListenBeforeTalk = {
-  senseDbm: -90,
-  turnaroundMs: 0.2,
-  slotMs: 1,
-  minExponent: 3,
-  maxExponent: 5,
-  tries: 3,
-  afterwards: 'drop',
-};
+import { frame, LISTENING, PLAIN, SeededDecisions, Stage } from './stage.ts';
 
 /** When each frame that station 1 heard was on the air. */
 function timesOf(stage: Stage): { startMs: number; endMs: number }[] {
@@ -37,8 +27,7 @@ describe('the queue', () => {
   test('accepts frames again after sending some', () => {
     const stage = new Stage({ profile: PLAIN, stations: 2 });
     for (let count = 0; count < 5; count += 1) stage.sendAt(0, 0, 10);
-    stage.sendAt(15, 0, 10);
-    stage.timeline.run();
+    stage.play([15, 0, 10]);
     expect(stage.unsent()).toEqual([]);
     expect(stage.heard()).toHaveLength(6);
   });
@@ -46,9 +35,7 @@ describe('the queue', () => {
 
 test.each(Object.entries(RADIO_PROFILES))('%s refuses a frame above its MTU', (_name, profile) => {
   const stage = new Stage({ profile, stations: 2 });
-  stage.sendAt(0, 0, profile.mtuBytes);
-  stage.sendAt(0, 0, profile.mtuBytes + 1);
-  stage.timeline.run();
+  stage.play([0, 0, profile.mtuBytes], [0, 0, profile.mtuBytes + 1]);
   expect(stage.heard().map(({ bytes }) => bytes.length)).toEqual([profile.mtuBytes]);
   expect(stage.unsent().map(({ bytes, reason }) => [bytes.length, reason])).toEqual([
     [profile.mtuBytes + 1, 'too-long'],
@@ -84,9 +71,7 @@ describe('listen before talk', () => {
     const decisions = new SeededDecisions(1);
     decisions.fraction = () => 0;
     const stage = new Stage({ profile, stations: 3, decisions });
-    stage.sendAt(0, 0);
-    stage.sendAt(0.1, 1);
-    stage.timeline.run();
+    stage.play([0, 0], [0.1, 1]);
     expect(stage.at(2)).toEqual(['0 collision', '1 collision']);
   });
 
@@ -96,21 +81,14 @@ describe('listen before talk', () => {
   ] as const)('a channel that is never free: %s', (_what, afterwards, unsent, heard) => {
     const rule = { ...LISTENING, afterwards };
     const stage = new Stage({ profile: { ...PLAIN, listenBeforeTalk: rule }, stations: 3 });
-    stage.sendAt(0, 0, 200);
-    stage.sendAt(20, 1, 20);
-    stage.timeline.run();
+    stage.play([0, 0, 200], [20, 1, 20]);
     expect(stage.unsent().map((note) => `${note.unsent} ${note.reason}`)).toEqual(unsent);
     expect(stage.at(2)).toEqual(heard);
   });
 
   test('continues with the queue after dropping a frame', () => {
     const stage = new Stage({ profile, stations: 3 });
-    stage.sendAt(0, 0, 100);
-    stage.sendAt(20, 1, 20);
-    stage.sendAt(20, 1, 21);
-    stage.sendAt(20, 1, 22);
-    stage.sendAt(20, 1, 23);
-    stage.timeline.run();
+    stage.play([0, 0, 100], [20, 1, 20], [20, 1, 21], [20, 1, 22], [20, 1, 23]);
     const own = stage.heard().filter(({ heard, bytes }) => heard === 2 && bytes[0] === 1);
     expect(own.length).toBeGreaterThan(0);
     expect(stage.unsent().length).toBeGreaterThan(0);
@@ -150,10 +128,7 @@ describe('duty cycle', () => {
   test('an exhausted budget affects only that station and window', () => {
     const stage = new Stage({ profile, stations: 3 });
     stage.timeline.at(500, () => stage.air.exhaustDutyCycle(0));
-    stage.sendAt(600, 0, 1);
-    stage.sendAt(700, 1, 1);
-    stage.sendAt(1000, 0, 1);
-    stage.timeline.run();
+    stage.play([600, 0, 1], [700, 1, 1], [1000, 0, 1]);
     expect(stage.unsent().map(({ unsent, reason }) => [unsent, reason])).toEqual([
       [0, 'duty-cycle'],
     ]);
@@ -163,8 +138,7 @@ describe('duty cycle', () => {
   test.each(Object.entries(RADIO_PROFILES))('%s', (_name, radio) => {
     const stage = new Stage({ profile: radio, stations: 2 });
     stage.air.exhaustDutyCycle(0);
-    stage.sendAt(0, 0);
-    stage.timeline.run();
+    stage.play([0, 0]);
     const isLimited = radio.medium === 'shared' && radio.dutyCycle !== null;
     expect(stage.unsent().map(({ reason }) => reason)).toEqual(isLimited ? ['duty-cycle'] : []);
   });
@@ -202,8 +176,7 @@ describe('a station loses its power', () => {
     const stage = new Stage({ profile: PLAIN, stations: 3 });
     stage.sendAt(0, 0, 100);
     stage.timeline.at(30, () => stage.air.stationDown(0));
-    stage.sendAt(31, 1, 20);
-    stage.timeline.run();
+    stage.play([31, 1, 20]);
     expect(stage.at(2)).toEqual(['0 broken', '1']);
     expect(stage.unsent()).toEqual([]);
     const [broken] = stage.lost();
@@ -232,9 +205,7 @@ describe('a station loses its power', () => {
       stage.air.stationDown(0);
       stage.air.send(0, frame(7, 80));
     });
-    stage.sendAt(50, 2, 10);
-    stage.sendAt(100, 2, 10);
-    stage.timeline.run();
+    stage.play([50, 2, 10], [100, 2, 10]);
     expect(stage.at(1)).toEqual(['0 broken', '2 collision', '0 collision', '2']);
     const ends = stage.lost().map(({ atMs }) => Math.round(atMs));
     expect(ends.at(-1)).toBe(90);
@@ -244,8 +215,7 @@ describe('a station loses its power', () => {
     const stage = new Stage({ profile: PLAIN, stations: 3 });
     stage.sendAt(0, 0);
     stage.timeline.at(20, () => stage.air.stationDown(1));
-    stage.sendAt(100, 0);
-    stage.timeline.run();
+    stage.play([100, 0]);
     expect(stage.at(1)).toEqual(['0 deaf', '0']);
     expect(stage.at(2)).toEqual(['0', '0']);
   });

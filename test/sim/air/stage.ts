@@ -8,7 +8,7 @@ import type {
   Transmission,
   UnsentReason,
 } from '../../../sim/air/transmission.ts';
-import type { RadioProfile, SharedProfile } from '../../../src/radio/profile.ts';
+import type { ListenBeforeTalk, RadioProfile, SharedProfile } from '../../../src/radio/profile.ts';
 import type { Timeline } from '../../../src/radio/timeline.ts';
 
 class ListTimeline implements Timeline {
@@ -110,6 +110,13 @@ export class Stage implements AirListener {
     this.timeline.at(atMs, () => this.air.send(from, frame(from, size)));
   }
 
+  /** Sends these frames, and runs until nothing is left to happen. */
+  play(...frames: Parameters<Stage['sendAt']>[]): this {
+    for (const one of frames) this.sendAt(...one);
+    this.timeline.run();
+    return this;
+  }
+
   /** What became of all frames at one station: `0` heard from station 0, or the reason of its loss. */
   at(station: number): string[] {
     return this.notes.flatMap((note) => {
@@ -158,3 +165,13 @@ export const PLAIN: SharedProfile = {
 };
 
 export const CUT_OFF = Number.NEGATIVE_INFINITY;
+
+export const LISTENING: ListenBeforeTalk = {
+  senseDbm: -90,
+  turnaroundMs: 0.2,
+  slotMs: 1,
+  minExponent: 3,
+  maxExponent: 5,
+  tries: 3,
+  afterwards: 'drop',
+};

@@ -104,8 +104,7 @@ describe('stalls', () => {
     const stage = new Stage({ profile: LONG_STALLS, stations: 2 });
     stage.sendAt(5000, 0);
     stage.timeline.at(6000, () => stage.air.stationDown(0));
-    stage.sendAt(7000, 0, 30);
-    stage.timeline.run();
+    stage.play([7000, 0, 30]);
     expect(stage.unsent()).toMatchObject([{ unsent: 0, reason: 'power-off' }]);
     expect(stage.heard().map(({ bytes }) => bytes.length)).toEqual([30]);
   });

@@ -1,12 +1,16 @@
 /** S1 to S5: each check notices when its promise is broken, and says nothing while it is kept. */
-import { describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import { installChecks } from '../../../sim/checks/checks.ts';
 import type { Fence } from '../../../src/protocol/index.ts';
 import { at, Scene } from './scene.ts';
 
+let scene: Scene;
+beforeEach(() => {
+  scene = new Scene();
+});
+
 describe('S1, one belief at a time', () => {
   test('is violated by a second robot under a live lease', () => {
-    const scene = new Scene();
     scene.enter(1, at(1));
     scene.enter(2, at(2));
     expect(scene.broken).toBe('S1');
@@ -16,7 +20,6 @@ describe('S1, one belief at a time', () => {
   });
 
   test('is violated by a renewal under the lease of another', () => {
-    const scene = new Scene();
     scene.enter(1, at(1), 100);
     scene.stage.run(150);
     scene.enter(2, at(2));
@@ -36,7 +39,6 @@ describe('S1, one belief at a time', () => {
       (scene) => scene.robot(1).changeClock((clock) => clock.step(1001)),
     ],
   ])('holds when %s', (_, change) => {
-    const scene = new Scene();
     scene.enter(1, at(1));
     change(scene);
     scene.enter(2, at(2));
@@ -53,7 +55,6 @@ describe('S1, one belief at a time', () => {
   });
 
   test('does not apply if clocks may exceed the drift bound, unlike S2', () => {
-    const scene = new Scene();
     const { swarm } = scene.stage;
     swarm.observers.length = 0;
     installChecks(swarm, { clocksWithinBound: false, undisturbed: false });
@@ -82,7 +83,6 @@ describe('S2', () => {
     });
 
   test('is violated by a second leader of an epoch', () => {
-    const scene = new Scene();
     lead(scene, 1, 50);
     lead(scene, 2, 50);
     expect(scene.broken).toBe('S2');
@@ -90,7 +90,6 @@ describe('S2', () => {
   });
 
   test.each([1, 2])('is violated by a second token of an epoch, of r%i', (second) => {
-    const scene = new Scene();
     mint(scene, 1, at(1));
     mint(scene, second, at(2));
     expect(scene.broken).toBe('S2');
@@ -112,7 +111,6 @@ describe('S2', () => {
 
 describe('S3', () => {
   test.each([2, 1])('is violated by (50,%i) after (50,2)', (counter) => {
-    const scene = new Scene();
     scene.admit(at(2));
     scene.admit(at(counter));
     expect(scene.broken).toBe('S3');
@@ -120,7 +118,6 @@ describe('S3', () => {
   });
 
   test('is violated if a restart loses a fence that others have heard', () => {
-    const scene = new Scene();
     scene.admit(at(2));
     scene.emitAdmitted(scene.pad, at(2));
     scene.pad.crash('fault', false);
@@ -130,7 +127,6 @@ describe('S3', () => {
   });
 
   test('holds for rising fences, and for lost ones that no member heard', () => {
-    const scene = new Scene();
     scene.admit(at(1));
     scene.admit(at(9));
     scene.admit(at(1, 51));
@@ -152,7 +148,6 @@ describe('S4', () => {
   test.each([at(2), at(1), at(9, 49)])(
     'is violated by an entry with $epoch,$counter after 50,2',
     (fence) => {
-      const scene = new Scene();
       scene.visit(1, at(2));
       scene.visit(2, fence);
       expect(scene.broken).toBe('S4');
@@ -160,7 +155,6 @@ describe('S4', () => {
   );
 
   test('holds for fences that rise', () => {
-    const scene = new Scene();
     scene.visit(1, at(2));
     scene.visit(1, at(3));
     scene.visit(2, at(1, 51));
@@ -179,7 +173,6 @@ describe('S4', () => {
     });
 
   test('is violated by a return to a token of an older epoch', () => {
-    const scene = new Scene();
     hold(scene, 51);
     enter(scene, 50);
     expect(scene.broken).toBe('S4');
@@ -189,7 +182,6 @@ describe('S4', () => {
   });
 
   test('is violated by an acceptor that admits what it has refused as older', () => {
-    const scene = new Scene();
     const refusal = { robot: 1, attempt: 1, reason: 'stale', waitMs: 0 } as const;
     const fences = { fence: at(1), highest: at(1, 51) };
     scene.say(scene.pad, { kind: 'refuse', pad: 0, ...refusal, ...fences });
@@ -198,7 +190,6 @@ describe('S4', () => {
   });
 
   test('holds after a restart, and for another member', () => {
-    const scene = new Scene();
     hold(scene, 51);
     scene.say(scene.robot(2), { kind: 'hold', pad: 0, fence: at(9), asking: [] });
     scene.robot(1).crash('fault', false);
@@ -210,7 +201,6 @@ describe('S4', () => {
 
 describe('S5', () => {
   test('is violated by two votes in an epoch', () => {
-    const scene = new Scene();
     scene.vote(1, 2, 50);
     scene.vote(1, 3, 50);
     expect(scene.broken).toBe('S5');
@@ -218,7 +208,6 @@ describe('S5', () => {
   });
 
   test('is violated by a claim after a vote for another', () => {
-    const scene = new Scene();
     scene.vote(1, 2, 50);
     scene.say(scene.robot(1), { kind: 'claim', epoch: 50 });
     expect(scene.broken).toBe('S5');
@@ -229,7 +218,6 @@ describe('S5', () => {
     ['claims', (scene) => scene.say(scene.robot(1), { kind: 'claim', epoch: 50 })],
     ['admits', (scene) => scene.emitAdmitted(scene.robot(1), at(1))],
   ])('is violated by a member that has lost its disk and %s', (_, speak) => {
-    const scene = new Scene();
     scene.vote(1, 3, 49);
     scene.robot(1).disk.wipe();
     speak(scene);
@@ -270,7 +258,6 @@ describe('S5', () => {
   });
 
   test('holds if a robot lost its disk before it became a member', () => {
-    const scene = new Scene();
     scene.robot(1).disk.wipe();
     scene.vote(1, 2, 50);
     scene.emitAdmitted(scene.robot(1), at(1));
@@ -278,7 +265,6 @@ describe('S5', () => {
   });
 
   test('holds for the same vote again, other epochs, and a pad with a new disk', () => {
-    const scene = new Scene();
     scene.vote(1, 2, 50);
     scene.vote(1, 2, 50);
     scene.vote(1, 3, 51);

@@ -10,6 +10,7 @@ import { warmedUpModel } from '../../../sim/explore/warm-up.ts';
 import { nextFraction } from '../../../src/protocol/index.ts';
 import { choicesIn } from './choices.ts';
 
+const CALM = { ...DEFAULT_BOUNDS, losses: 0, duplicates: 0, crashes: 0, timeOuts: 0 };
 const LIMITS = { maxStates: 1_000_000 };
 
 function counts(round: Round) {
@@ -19,41 +20,23 @@ function counts(round: Round) {
 
 const round = (name: string) => ROUNDS.find((candidate) => candidate.name === name)!;
 
-test('no order of frames violates a guarantee', () => {
-  expect(counts(round('order'))).toMatchInlineSnapshot(`
-    {
-      "complete": true,
-      "depth": 25,
-      "states": 23516,
-      "transitions": 54005,
-      "violations": [],
-    }
-  `);
-});
+const PASSIVE_RELEASES = { ...round('releases').bounds, guard: 'robots', timeOuts: 0 } as const;
 
-test('elections with three timeouts and two freezes violate no guarantee', () => {
-  expect(counts(round('elections'))).toMatchInlineSnapshot(`
-    {
-      "complete": true,
-      "depth": 12,
-      "states": 256291,
-      "transitions": 607609,
-      "violations": [],
-    }
-  `);
-});
-
-test('a passive pad that the robots guard violates no guarantee', () => {
-  const passive = { ...round('passive-pad'), depth: 8 };
-  expect(counts(passive)).toMatchInlineSnapshot(`
-    {
-      "complete": true,
-      "depth": 8,
-      "states": 151884,
-      "transitions": 311794,
-      "violations": [],
-    }
-  `);
+test.each<[what: string, Round, depth: number, states: number, transitions: number]>([
+  ['any order of frames', round('order'), 25, 23_516, 54_005],
+  ['elections with three timeouts and two freezes', round('elections'), 12, 256_291, 607_609],
+  ['a passive pad', { ...round('passive-pad'), depth: 8 }, 8, 151_884, 311_794],
+  ['a release of the pad at any moment', round('releases'), 13, 460_611, 1_055_883],
+  [
+    'such a release of a passive pad',
+    { name: 'passive', bounds: PASSIVE_RELEASES, depth: 12 },
+    12,
+    202_898,
+    598_004,
+  ],
+  ['all faults together', { ...round('everything'), depth: 5 }, 5, 32_330, 48_188],
+])('no guarantee is violated by %s', (_, searched, depth, states, transitions) => {
+  expect(counts(searched)).toEqual({ complete: true, depth, states, transitions, violations: [] });
 });
 
 test.each(['occupied', 'occupied-passive', 'lane', 'lane-passive', 'failed-saves'])(
@@ -76,45 +59,6 @@ test.each(
   ROUNDS.filter(({ bounds }) => bounds.guard !== 'hub' && (bounds.repairs || bounds.joins)),
 )('the search $name finds no violation after repairs', (repairs) => {
   expect(counts(repairs)).toMatchObject({ depth: repairs.depth, complete: true, violations: [] });
-});
-
-test('a release of the pad at any moment violates no guarantee', () => {
-  expect(counts(round('releases'))).toMatchInlineSnapshot(`
-    {
-      "complete": true,
-      "depth": 13,
-      "states": 460611,
-      "transitions": 1055883,
-      "violations": [],
-    }
-  `);
-  const { bounds } = round('releases');
-  const passive: Round = {
-    name: 'passive',
-    bounds: { ...bounds, guard: 'robots', timeOuts: 0 },
-    depth: 12,
-  };
-  expect(counts(passive)).toMatchInlineSnapshot(`
-    {
-      "complete": true,
-      "depth": 12,
-      "states": 202898,
-      "transitions": 598004,
-      "violations": [],
-    }
-  `);
-});
-
-test('all faults together violate no guarantee', () => {
-  expect(counts({ ...round('everything'), depth: 5 })).toMatchInlineSnapshot(`
-    {
-      "complete": true,
-      "depth": 5,
-      "states": 32330,
-      "transitions": 48188,
-      "violations": [],
-    }
-  `);
 });
 
 /** The same model, with what may happen next told in the opposite order. */
@@ -211,13 +155,7 @@ test('the model offers only the actions that its bounds allow', () => {
 });
 
 test('a path reads like a transcript', () => {
-  const model = warmedUpModel({
-    ...DEFAULT_BOUNDS,
-    losses: 0,
-    duplicates: 0,
-    crashes: 0,
-    timeOuts: 0,
-  });
+  const model = warmedUpModel(CALM);
   const { path } = admitRobot(model);
   expect(explain(model, path)).toMatchInlineSnapshot(`
     [
@@ -234,13 +172,7 @@ test('a path reads like a transcript', () => {
 });
 
 test('different orders of independent actions lead to one state', () => {
-  const model = warmedUpModel({
-    ...DEFAULT_BOUNDS,
-    losses: 0,
-    duplicates: 0,
-    crashes: 0,
-    timeOuts: 0,
-  });
+  const model = warmedUpModel(CALM);
   // Two robots ask; whoever asks first, the state is the same, so the search meets it once.
   const { states } = search(model, { maxDepth: 2 });
   const ends = new Set<string>();

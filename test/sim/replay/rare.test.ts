@@ -1,106 +1,19 @@
 /** What storms seldom bring, or never: twins, commands, orderly ends, noise, a pad with a sensor. */
 import { expect, it } from 'vitest';
-import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
 import { type RecordedInput, validateInput } from '../../../sim/replay/shapes.ts';
-import { makeRoster } from '../../../sim/world/rosters.ts';
-import { freshDurable, memberCount } from '../../../src/protocol/index.ts';
-import { LAN_TIMING } from '../../../src/radio/timing.ts';
-import { Driver } from '../../../src/runtime/driver.ts';
-import { createRole, type Incarnation } from '../../../src/runtime/incarnation.ts';
-import { type TraceEvent, traceRecord } from '../../../src/runtime/trace.ts';
-import { FrameCodec } from '../../../src/wire/frame.ts';
+import { memberCount } from '../../../src/protocol/index.ts';
+import { type Incarnation } from '../../../src/runtime/incarnation.ts';
 import { Link } from '../../../src/wire/link.ts';
+import { CODEC, MemberRig, ROBOT, ROSTER, start } from './rig.ts';
 import { replay } from './storms.ts';
 
-const ROSTER = makeRoster(3, 1, 'controller');
 const PAD = memberCount(ROSTER) - 1;
-const CODEC = new FrameCodec({
-  crypto: nodeCrypto,
-  swarmKey: new Uint8Array(32).fill(9),
-  keyId: 1,
-  swarm: 'rare',
-  zone: 'test',
-  roster: ROSTER,
-});
 
-function start(self: number) {
-  const timing = LAN_TIMING;
-  return {
-    roost: 'test',
-    config: { roster: ROSTER, timing, self, maxOvertakes: 4, undockMs: 1 },
-    durable: { ...freshDurable(5), standing: 'member' as const },
-    seed: 3,
-  };
-}
-
-const ROBOT: Incarnation & { role: 'robot' } = {
-  ...start(0),
-  role: 'robot',
-  charging: { requestBelow: 35, chargeTo: 90, criticalBelow: 10 },
-  report: { place: 'away', batteryPercent: 60, charging: null, fault: null, alarm: null },
-};
 const PAD_INCARNATION: Incarnation = {
   ...start(PAD),
   role: 'pad',
   report: { contact: false, fault: null, alarm: null },
 };
-
-/** A member on a rig, with a clock of the test and a disk that is done at once. */
-class MemberRig {
-  readonly lines: string[] = [];
-  readonly sent: Uint8Array[] = [];
-  readonly driver: Driver;
-  readonly link: Link;
-  nowMs = 1000.5;
-
-  constructor(incarnation: Incarnation) {
-    const { self } = incarnation.config;
-    this.link = new Link(CODEC, self);
-    this.driver = new Driver(
-      createRole(incarnation),
-      {
-        clock: { nowMs: () => this.nowMs },
-        timer: { set: () => {} },
-        // biome-ignore lint/suspicious/noThenProperty: a disk that is done at once.
-        store: { save: () => ({ then: (done: () => void) => done() }) as never },
-        radio: {
-          mtuBytes: 255,
-          send: (bytes) => void this.sent.push(bytes),
-          close: async () => {},
-        },
-        link: this.link,
-        body: { command: () => {} } as never,
-      },
-      {
-        onEvent: (event) => this.write(event),
-        onReply: () => {},
-        onFinished: () => {},
-        onServiceFrame: () => {},
-        onAssertionFailed: (assumption) => expect.fail(assumption),
-        onDuplicateIdentity: () => this.driver.close(),
-      },
-      { self, roster: ROSTER, traceFrames: true, life: incarnation },
-    );
-    this.driver.feed({ type: 'start', offPad: true, reason: 'test' });
-  }
-
-  wait(ms: number): this {
-    this.nowMs += ms;
-    this.driver.feed({ type: 'tick' });
-    return this;
-  }
-
-  events(): string[] {
-    return this.lines.map((line) => JSON.parse(line).event);
-  }
-
-  private write(event: TraceEvent): void {
-    const { bootNumber: boot } = this.driver;
-    const stamp = { t: 0, mono: this.nowMs, boot, seq: this.lines.length + 1 };
-    const { self } = this.link as unknown as { self: number };
-    this.lines.push(JSON.stringify(traceRecord(ROSTER, self, event, stamp, (atMs) => atMs - 0.25)));
-  }
-}
 
 it('replays a duplicate member that reuses sequence numbers and answers a challenge', () => {
   const rig = new MemberRig(ROBOT);

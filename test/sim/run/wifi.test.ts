@@ -31,9 +31,7 @@ inCampaign(() => {
       expect([chargesInterrupted, chargesCompleted > 1]).toEqual([0, true]);
     }
   });
-});
 
-inCampaign(() => {
   test('the profile alone makes a swarm stall', () => {
     const suspicions = (radio: 'lan' | 'wifi'): number => {
       const stage = makeStage({ radio: RADIO_PROFILES[radio], speed: 10 });

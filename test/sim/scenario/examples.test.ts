@@ -45,9 +45,7 @@ inCampaign(() => {
     // Only what was sent while the others had not started yet.
     expect([...lost.keys()]).toEqual(['down']);
   });
-});
 
-inCampaign(() => {
   test('hidden terminal: every robot charges although frames collide', () => {
     const { events, lost } = watch('hidden-terminal.yaml');
     expect(lost.get('collision')).toBeGreaterThan(100);

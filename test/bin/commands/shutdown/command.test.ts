@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { CommandResult } from '../../../../monitor/server/commander.ts';
 import { Shutdown, type ShutdownPlan } from '../../../../monitor/server/shut-down.ts';
 import type { PadView, RobotView, SwarmView } from '../../../../monitor/view/view.ts';
-import { pad, robot, view } from '../../../monitor/top/a-view.ts';
+import { pad, robot, view } from '../../../support/fake-swarm.ts';
 
 const OK: CommandResult = { schemaVersion: 1, ok: true, error: null, outcome: 'ok' };
 const SILENT: CommandResult = { ...OK, ok: false, error: 'no answer', outcome: 'no-answer' };

@@ -3,7 +3,7 @@ import { beforeAll, expect, test, vi } from 'vitest';
 import type { RobotView } from '../../../../monitor/view/view.ts';
 import { plainLine, WaitLines } from '../../../../tools/up/run-swarm.ts';
 import { record } from '../../../firmware/telemetry/gateway/reports/stage.ts';
-import { robot, view } from '../../../monitor/top/a-view.ts';
+import { robot, view } from '../../../support/fake-swarm.ts';
 
 beforeAll(() => {
   vi.stubEnv('TZ', 'UTC');
