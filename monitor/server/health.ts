@@ -1,7 +1,7 @@
 /** The monitor's own resource usage and status, published on `hub/health`. */
 
 import type { HistoryStatus } from '../history/history.ts';
-import { type MonitorPorts } from './ports.ts';
+import type { MonitorPorts } from './ports.ts';
 
 interface Usage {
   /** The share of one core used since the previous sample. */

@@ -10,7 +10,7 @@ import { fixText } from '../../src/protocol/fix.ts';
 import type { CommandSender } from '../../src/runtime/command-sender.ts';
 import type { History } from '../history/history.ts';
 import type { Queries } from '../history/queries.ts';
-import { type Ingest } from '../ingest/ingest.ts';
+import type { Ingest } from '../ingest/ingest.ts';
 import { LostEvents } from '../ingest/lost-events.ts';
 import { whyOutdated } from '../view/alarm-actions.ts';
 import type { Measurement, Telemetry } from '../view/telemetry.ts';

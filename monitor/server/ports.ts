@@ -2,7 +2,7 @@
 
 import type { AlarmView, SwarmView } from '../view/view.ts';
 import type { HistoryFrame } from '../view/wire.ts';
-import { type SteadyFold } from './steady-fold.ts';
+import type { SteadyFold } from './steady-fold.ts';
 
 export interface MonitorLink {
   /** Returns false if the message could not be sent. */

@@ -1,6 +1,6 @@
 /** Applies a delta (wire.ts) to a view. Used by the page and the terminal for each message. */
 
-import { type Changes } from './records.ts';
+import type { Changes } from './records.ts';
 import type { SwarmView } from './view.ts';
 
 type Records<Record_> = Readonly<Record<string, Record_>>;

@@ -7,7 +7,7 @@ import { uartMs } from '../../src/radio/airtime.ts';
 import { DutyCycle } from '../../src/radio/duty-cycle.ts';
 import { frameUartMs, type SharedProfile } from '../../src/radio/profile.ts';
 import type { CopyDelivery } from './copies.ts';
-import { type AirPorts } from './decisions.ts';
+import type { AirPorts } from './decisions.ts';
 import { type Links, milliwatts } from './links.ts';
 import { type Flight, MARK, MARK_REASONS, Reception } from './reception.ts';
 import type { Sending, Transmission, UnsentReason } from './transmission.ts';

@@ -1,8 +1,7 @@
 /** Applies the impairments to each received copy of a frame: loss, corruption, delay, duplication. */
 
 import type { Timeline } from '../../src/radio/timeline.ts';
-import type { DecisionSource, FrameFault } from './decisions.ts';
-import { type AirPorts } from './decisions.ts';
+import type { AirPorts, DecisionSource, FrameFault } from './decisions.ts';
 import type { Burst } from './impairments.ts';
 import { type Impairments, isCalm } from './impairments.ts';
 import type { AirListener, Transmission } from './transmission.ts';

@@ -4,8 +4,7 @@
  */
 
 import type { Timeline } from '../../src/radio/timeline.ts';
-import type { Transmission } from './transmission.ts';
-import { type AirListener } from './transmission.ts';
+import type { AirListener, Transmission } from './transmission.ts';
 
 /** A fault that may hit one copy of a frame at one receiver. */
 export type FrameFault = 'lose' | 'double' | 'delay' | 'flip' | 'cut' | 'merge';

@@ -17,7 +17,19 @@ import {
   randomPad,
 } from './context.ts';
 import type { FaultEffects, Lasting } from './effects.ts';
-import { choice, count, delay, flag, lasting, level, optional, pad, points, robotMember, span } from './fields.ts';
+import {
+  choice,
+  count,
+  delay,
+  flag,
+  lasting,
+  level,
+  optional,
+  pad,
+  points,
+  robotMember,
+  span,
+} from './fields.ts';
 import { type EventOf, event, type FaultTable } from './kind.ts';
 import type { SITE_EVENTS } from './site.ts';
 

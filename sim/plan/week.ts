@@ -5,8 +5,7 @@
 
 import type { Timing } from '../../src/protocol/index.ts';
 import { LAN_TIMING } from '../../src/radio/timing.ts';
-import type { PolicyName } from '../../src/roles/charging/index.ts';
-import { type ChargingSettings } from '../../src/roles/charging/index.ts';
+import type { ChargingSettings, PolicyName } from '../../src/roles/charging/index.ts';
 import { CALM } from '../air/impairments.ts';
 import type { TimedEvent } from '../faults/faults.ts';
 import { scenarioWith } from '../scenario/defaults.ts';

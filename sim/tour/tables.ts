@@ -1,8 +1,7 @@
 /** The text tables of `roost compare`. docs/algorithms/tour.md contains the same output. */
 import { type Cell, columns, threeDigits } from '../report/columns.ts';
 import type { Profile } from './profiles.ts';
-import type { ExclusionRow } from './rows.ts';
-import { type ComparedRow } from './rows.ts';
+import type { ComparedRow, ExclusionRow } from './rows.ts';
 
 /** Formats a duration with a suitable unit. */
 export function timeText(ms: number | null): Cell {

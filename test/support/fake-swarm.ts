@@ -5,9 +5,9 @@ import type {
   PadView,
   RobotView,
   SwarmView,
+  WaitView,
   ZoneView,
 } from '../../monitor/view/view.ts';
-import { type WaitView } from '../../monitor/view/view.ts';
 
 export const NOW_MS = Date.UTC(2026, 10, 21, 12, 0, 0);
 

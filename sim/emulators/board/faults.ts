@@ -1,6 +1,6 @@
 /** Applies commands to the physical world: injects and clears faults, and moves robots. */
 import { plural } from '../../../src/common/format.ts';
-import { type WorldCommand } from './commands.ts';
+import type { WorldCommand } from './commands.ts';
 import type { Pad } from './physics/pad.ts';
 import type { Robot } from './physics/robot.ts';
 import type { EmulatorSetup } from './setup.ts';

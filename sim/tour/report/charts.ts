@@ -12,7 +12,7 @@ import {
   scaleLabel,
   type Tick,
 } from '../../report/plot.ts';
-import { type ComparedRow } from '../rows.ts';
+import type { ComparedRow } from '../rows.ts';
 import { axisOf } from './axis.ts';
 import type { Metric } from './metrics.ts';
 

@@ -13,7 +13,7 @@ import type { HwmonFiles } from '../../../hardware/drivers/hwmon.ts';
 import { GpioIo } from '../../../hardware/gpio/gpio-io.ts';
 import { devicePin } from '../../../hardware/link/pins.ts';
 import { openRobotBody } from '../../../hardware/robot-body.ts';
-import { type WorldCommand } from '../../../sim/emulators/board/commands.ts';
+import type { WorldCommand } from '../../../sim/emulators/board/commands.ts';
 import { Stage as BoardStage } from '../../../sim/emulators/board/emulator.ts';
 import { applyWorldCommand } from '../../../sim/emulators/board/faults.ts';
 import { firmwareHex } from '../../../sim/emulators/board/mcu/firmware.ts';

@@ -1,7 +1,7 @@
 /** What the monitor says about the time in which it was stopped, or had no broker. */
 import { join } from 'node:path';
 import { beforeEach, describe, expect, onTestFinished, test } from 'vitest';
-import { History } from '../../../monitor/history/history.ts';
+import type { History } from '../../../monitor/history/history.ts';
 import { CATCH_UP_MS } from '../../../monitor/view/records.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { MonitorStage, START_MS } from './stage.ts';

@@ -6,7 +6,7 @@ import { planOf } from '../../../sim/plan/plan.ts';
 import { weekOf, weekWith } from '../../../sim/plan/week.ts';
 import { RECOMMENDED_CHARGING } from '../../../src/roles/charging/levels.ts';
 import type { PolicyName } from '../../../src/roles/charging/policy.ts';
-import { calmWeekOf, jobFigures, SHIFT_RULES, shiftWeekOf } from './weeks.ts';
+import { calmWeekOf, jobFigures, type SHIFT_RULES, shiftWeekOf } from './weeks.ts';
 
 const FLEET = { seed: 1, robots: 17, pads: 1, days: 3 };
 

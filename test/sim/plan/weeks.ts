@@ -1,10 +1,10 @@
 /** The weeks and figures with which tests and benchmarks judge plans and charging rules. */
 
-import { type FleetLedger } from '../../../sim/campaign/ledger.ts';
+import type { FleetLedger } from '../../../sim/campaign/ledger.ts';
 import { bodiesOf, type DutyProfile } from '../../../sim/plan/plan.ts';
 import { WEEK_TIMING, type WeekOptions, withLevels } from '../../../sim/plan/week.ts';
 import { scenarioWith } from '../../../sim/scenario/defaults.ts';
-import { type Scenario } from '../../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { robotBodyOf } from '../../../sim/world/body.ts';
 import { RECOMMENDED_CHARGING } from '../../../src/roles/charging/index.ts';
 

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { type RecordedInput, validateInput } from '../../../sim/replay/shapes.ts';
 import { memberCount } from '../../../src/protocol/index.ts';
-import { type Incarnation } from '../../../src/runtime/incarnation.ts';
+import type { Incarnation } from '../../../src/runtime/incarnation.ts';
 import { Link } from '../../../src/wire/link.ts';
 import { CODEC, MemberRig, ROBOT, ROSTER, start } from './rig.ts';
 import { replay } from './storms.ts';

@@ -9,7 +9,7 @@ import { createRole, type Incarnation } from '../../../src/runtime/incarnation.t
 import { type TraceEvent, traceRecord } from '../../../src/runtime/trace.ts';
 import { FrameCodec } from '../../../src/wire/frame.ts';
 import { Link } from '../../../src/wire/link.ts';
-import { type Report, type ServiceFrame } from '../../../src/wire/service-frames.ts';
+import type { Report, ServiceFrame } from '../../../src/wire/service-frames.ts';
 
 export const ROSTER = makeRoster(3, 1, 'controller');
 

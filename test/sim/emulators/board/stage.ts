@@ -5,7 +5,7 @@ import { shippedBoardFile } from '../../../../firmware/settings/default-boards.t
 import type { PadBoard, RobotBoard } from '../../../../hardware/board/board.ts';
 import { SafeFirmata } from '../../../../hardware/link/safe-firmata.ts';
 import { Stage } from '../../../../sim/emulators/board/emulator.ts';
-import { type BoardEmulatorEvent } from '../../../../sim/emulators/board/events.ts';
+import type { BoardEmulatorEvent } from '../../../../sim/emulators/board/events.ts';
 import { type FirmwareName, firmwareHex } from '../../../../sim/emulators/board/mcu/firmware.ts';
 import { type EmulatorSetup, makeEmulatorSetup } from '../../../../sim/emulators/board/setup.ts';
 import type { VirtualBoard } from '../../../../sim/emulators/board/virtual-board.ts';
