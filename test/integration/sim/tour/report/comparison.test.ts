@@ -114,7 +114,8 @@ describe('a chart', () => {
     const html = renderComparison(
       comparison({ exclusion: [exclusionRow(NOTHING)], elections: [] }),
     );
-    expect(html).not.toContain('class="card metric"');
+    // Idle traffic is always a number.
+    expect(html.match(/(?<=class="card metric"><h3>)[^<]+/g)).toEqual(['Idle traffic']);
     expect(html).toContain('class="faults"');
     expect(html).not.toMatch(/NaN|Infinity|undefined|null/);
   });
