@@ -114,7 +114,7 @@ export const volts: Rule<number> = (value) =>
     ? { value: toNumber(value) }
     : { fix: 'use volts, for example 7.62, or null' };
 
-const STEP_REPORT = shape.fields({
+const STEP_REPORT = shape.fields<StepReport>({
   step: shape.WHOLE,
   result: shape.orNull(shape.fields({ failure: shape.orNull(shape.TEXT), tookMs: shape.DURATION })),
   names: shape.fields({ dock: shape.TEXT, undock: shape.TEXT, docked: shape.orNull(shape.TEXT) }),
@@ -125,10 +125,10 @@ const STEP_REPORT = shape.fields({
   setbacks: shape.WHOLE,
 });
 
-export const stepReport: Rule<StepReport> = (value) =>
-  STEP_REPORT(value) === null
-    ? { value: value as StepReport }
-    : { fix: "install the Python module of this robot's version of Roost" };
+export const stepReport: Rule<StepReport> = (given) => {
+  const value = STEP_REPORT.read(given);
+  return value ? { value } : { fix: "install the Python module of this robot's version of Roost" };
+};
 
 export const orNull =
   <Value>(rule: Rule<Value>): Rule<Value | null> =>

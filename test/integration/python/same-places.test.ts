@@ -30,18 +30,34 @@ const LEAVES: Scene = [(it) => it.order('release'), 'leaving', 'away'];
 const SCENES: Readonly<Record<string, Scene>> = {
   'a turn': [],
   'missed dockings': [
-    ...[(it) => it.failMoves('dock', true), (it) => it.order('charge'), 'approaching', 'away'],
-    ...[(it) => it.failMoves('dock', false), ...DOCKS],
-  ] as Scene,
+    (it) => it.failMoves('dock', true),
+    (it) => it.order('charge'),
+    'approaching',
+    'away',
+    (it) => it.failMoves('dock', false),
+    ...DOCKS,
+  ],
   'a failed undocking': [
-    ...[...DOCKS, (it) => it.failMoves('undock', true), (it) => it.order('release')],
-    ...['leaving', 'docked', (it) => it.failMoves('undock', false), 'leaving', 'away'],
-  ] as Scene,
+    ...DOCKS,
+    (it) => it.failMoves('undock', true),
+    (it) => it.order('release'),
+    'leaving',
+    'docked',
+    (it) => it.failMoves('undock', false),
+    'leaving',
+    'away',
+  ],
   'a robot that slips off': [...DOCKS, (it) => it.carry(null), 'approaching', 'docked'],
   'a robot that is put on the pad, and taken away again': [
-    ...[(it) => it.order('hold'), (it) => it.carry(0), 'docked', (it) => it.pass(5000)],
-    ...[(it) => it.carry(null), 'leaving', (it) => it.sayMoved(), 'away'],
-  ] as Scene,
+    (it) => it.order('hold'),
+    (it) => it.carry(0),
+    'docked',
+    (it) => it.pass(5000),
+    (it) => it.carry(null),
+    'leaving',
+    (it) => it.sayMoved(),
+    'away',
+  ],
 };
 
 async function enact(robot: Robot, scene: Scene): Promise<void> {
