@@ -98,7 +98,7 @@ class Robot:
         is_running = self.steps.move is not None and command == self.command
         if is_running or self.steps.is_repeated(command):
             if motion and motion.name == "undock" and motion.age_s >= self.undock_timeout_s:
-                # Roost repeats `leave` after leaveMs. The next attempt gets longer, if it is only slow.
+                # Roost repeats `leave` after leaveMs. If it is only slow, the next try gets longer.
                 self.undock_timeout_s *= 2
                 self.fail(motion.describe_hang())
             return

@@ -1,4 +1,4 @@
-"""Follows the steps of Roost's docking rules, which decide where the robot is and what runs next."""
+"""Follows the steps of Roost's docking rules, which decide where the robot is."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ _MOVES = {"approach": "dock", "leave": "undock"}
 
 
 class Steps:
-    """A step is complete once its move has ended, stop() has run, and the sensors have been read."""
+    """A step is complete once its move has ended, stop() has run, and the sensors are read."""
 
     def __init__(
         self, memory: Memory, sensors: Mapping[str, Sensor], lane: Lane, setbacks: SavedText
