@@ -6,7 +6,6 @@ import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { calibratedRatio } from '../../hardware/drivers/battery-calibration.ts';
 import { percentOfVolts, voltsOfPercent } from '../../hardware/drivers/battery-curve.ts';
-import { timer } from '../../scripts/wiring/parts.ts';
 import { sensorRules } from '../../tools/flash/sd/system-setup.ts';
 
 const root = join(import.meta.dirname, '../..');
@@ -18,10 +17,9 @@ const board = (name: string) => parse(read(`hardware/boards/${name}.yaml`));
 test('the timer of a Raspberry Pi outlasts the pulses and ends within 2.5 s, whichever chip it is', () => {
   const [, kiloOhms, microFarads] = /R = (\d+) kΩ and C = ([\d.]+) µF/.exec(circuits)!;
   const seconds = Number(kiloOhms) * 1e3 * Number(microFarads) * 1e-6;
-  for (const clear of ['CLR', null] as const) {
-    expect(timer(clear).notes).toContain(`R ${kiloOhms} kΩ`);
-    expect(timer(clear).notes).toContain(`C ${microFarads} µF`);
-  }
+  for (const name of ['pad-pi', 'robot-pi'])
+    for (const label of [`R ${kiloOhms} kΩ`, `C ${microFarads} µF`])
+      expect(read(`docs/pictures/wiring-${name}.svg`)).toContain(label);
   const rows = [...circuits.matchAll(/^\| *\w* \| ([\d.]+) \| ([\d.]+) s \| ([\d.]+) s \|$/gm)];
   expect(rows.map(([, k]) => Number(k))).toEqual([0.45, 0.55, 1]);
   const extremes = rows.map(([, k, typical, extreme]) => {
