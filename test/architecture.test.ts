@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import {
@@ -8,41 +8,29 @@ import {
   sharedWrites,
   violationsOf,
 } from './support/architecture.ts';
-import { blankNonCode, importsOf } from './support/source-text.ts';
+import { importsOf } from './support/source-text.ts';
 
 const root = join(import.meta.dirname, '..');
 
-function sourcesOf(folder: string): string[] {
-  try {
-    return (
-      readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
-        // Styles of pages as well.
-        .filter(
-          (name) => /\.[cm]?[tj]sx?$/.test(name) || (folder === 'monitor' && /\.css$/.test(name)),
-        )
-        .filter((name) => !/(?:^|\/)(?:node_modules|dist)\//.test(name))
-        .map((name) => `${folder}/${name}`)
-        .sort()
-    );
-  } catch {
-    return []; // a layer that is still to be built
-  }
+const FOLDERS = [...new Set(Object.keys(LAYERS).map((name) => name.split('/')[0]!))];
+
+/** The paths and texts of the sources, and of the monitor's style sheets. */
+function sourcesOf(folder: string): (readonly [path: string, text: string])[] {
+  const source = folder === 'monitor' ? /\.(?:[cm]?[tj]sx?|css)$/ : /\.[cm]?[tj]sx?$/;
+  const paths = globSync(`${folder}/**`, { cwd: root, exclude: ['**/{node_modules,dist}'] });
+  const sources = paths.filter((path) => source.test(path)).sort();
+  expect(sources, folder).not.toEqual([]);
+  return sources.map((path) => [path, readFileSync(join(root, path), 'utf8')]);
 }
 
 describe('the import rules', () => {
-  const folders = [...new Set(Object.keys(LAYERS).map((name) => name.split('/')[0]!))];
-  test.each(folders)('%s', (folder) => {
-    const found = sourcesOf(folder).flatMap((path) =>
-      violationsOf(path, readFileSync(join(root, path), 'utf8')),
-    );
-    expect(found.join('\n')).toBe('');
+  test.each(FOLDERS)('%s', (folder) => {
+    expect(sourcesOf(folder).flatMap((file) => violationsOf(...file))).toEqual([]);
   });
 
   test('no folders of the product import each other', () => {
-    const files = folders
-      .filter((folder) => !['test', 'scripts'].includes(folder))
-      .flatMap(sourcesOf)
-      .map((path) => [path, readFileSync(join(root, path), 'utf8')] as const);
+    const product = FOLDERS.filter((folder) => !['test', 'scripts'].includes(folder));
+    const files = product.flatMap(sourcesOf).filter(([path]) => !path.endsWith('.css'));
     expect(folderCycles(files)).toEqual([]);
   });
 
@@ -55,26 +43,16 @@ describe('the import rules', () => {
     expect(folderCycles(files)).toEqual(['x/a', 'x/b', 'x/c']);
     expect(folderCycles(files.slice(1))).toEqual([]);
   });
-
-  test('the layers that must exist have sources', () => {
-    for (const folder of ['src/protocol', 'src/wire', 'src/runtime', 'firmware', 'test']) {
-      expect(sourcesOf(folder), folder).not.toEqual([]);
-    }
-  });
 });
 
 test('every property is awaited, because it would otherwise assert nothing', () => {
-  const isFloating = (path: string): boolean =>
-    /(?<!await )fc\.assert\(/.test(readFileSync(join(root, path), 'utf8'));
-  expect(sourcesOf('test').filter(isFloating)).toEqual([]);
+  const floating = sourcesOf('test').filter(([, text]) => /(?<!await )fc\.assert\(/.test(text));
+  expect(floating.map(([path]) => path)).toEqual([]);
 });
 
 describe("each field of the monitor's fold", () => {
   test('is written by one file', () => {
-    const files = sourcesOf('monitor/view').map(
-      (path) => [path, readFileSync(join(root, path), 'utf8')] as const,
-    );
-    expect(sharedWrites(files)).toEqual([]);
+    expect(sharedWrites(sourcesOf('monitor/view'))).toEqual([]);
   });
 
   test.each([
@@ -98,13 +76,9 @@ describe('a guard', () => {
     /^(?:src\/protocol\/context|sim\/(?:scenario\/everything|plan\/sites|explore\/.*))\.ts$/;
 
   test('is never compared with a name, which would overlook the other guards', () => {
-    const folders = new Set(Object.keys(LAYERS).map((name) => name.split('/')[0]!));
-    const found = [...folders]
-      .filter((folder) => folder !== 'test')
-      .flatMap(sourcesOf)
-      .filter((path) => !EXEMPT.test(path))
-      .flatMap((path) => guardComparisons(path, readFileSync(join(root, path), 'utf8')));
-    expect(found.join('\n')).toBe('');
+    const files = FOLDERS.filter((folder) => folder !== 'test').flatMap(sourcesOf);
+    const checked = files.filter(([path]) => !EXEMPT.test(path));
+    expect(checked.flatMap((file) => guardComparisons(...file))).toEqual([]);
   });
 
   test.each([
@@ -178,6 +152,7 @@ describe('the checker finds', () => {
     ['a computed import', 'src/roles/a.ts', 'await import(name)', /computed/],
     ['a computed template', 'src/roles/a.ts', 'await import(`../$' + '{name}.ts`)', /computed/],
     ['Date', 'src/roles/a.ts', '\nconst t = Date.now();', /a\.ts:2: 'Date' is banned/],
+    ['Date after a text', 'src/roles/a.ts', "f('€𝄞' /* a\nb */,\nDate)", /a\.ts:3: 'Date'/],
     ['Math.random', 'src/roles/a.ts', 'Math.random()', /Math\.random/],
     ['Math by the back door', 'src/roles/a.ts', 'const { random } = Math;', /Math/],
     ['performance', 'src/roles/a.ts', 'performance.now()', /performance/],
@@ -245,15 +220,6 @@ describe('the checker finds', () => {
   });
 });
 
-test('the splitter keeps positions', () => {
-  const text = "a('x\\'y') // z\nb(`p$" + "{q('r')}s`) /* t\n */ c = d / e / f; g = /h\\/[/]i/u;";
-  const code = blankNonCode(text);
-  expect(code).toBe(
-    "a('    ')     \nb(` $" + "{q(' ')} `)     \n    c = d / e / f; g = /       /u;",
-  );
-  expect(code).toHaveLength(text.length);
-});
-
 test('imports of every form are seen, with their lines', () => {
   const text = [
     "import 'a';",
@@ -263,7 +229,7 @@ test('imports of every form are seen, with their lines', () => {
     "const e = await import('e');",
     "const f = Array.from('not');",
   ].join('\n');
-  expect(importsOf(text)).toEqual([
+  expect(importsOf('a.ts', text)).toEqual([
     { specifier: 'a', line: 1 },
     { specifier: 'b', line: 2 },
     { specifier: 'c', line: 5 },

@@ -1,4 +1,4 @@
-/** Only the unit tier pins the product's sentences, so a rewording fails early and `-u` fixes it. */
+/** Only unit tests pin the product's sentences, so a rewording fails early and `-u` fixes it. */
 
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -6,8 +6,7 @@ import { expect, test } from 'vitest';
 import { lineOf } from './support/source-text.ts';
 
 const ROOT = join(import.meta.dirname, '..');
-const PRODUCT =
-  '{src,hardware,firmware,tools,monitor,sim,tour,emulators,viewer,bin}/**/*.{ts,tsx,sh}';
+const PRODUCT = '{src,hardware,firmware,tools,monitor,sim,bin}/**/*.{ts,tsx,sh}';
 const SLOW_TESTS = [
   'test/{integration,system,nightly}/**/*.{ts,snap}',
   'test/**/*.campaign.test.ts',

@@ -112,7 +112,7 @@ export function violationsOf(path: string, text: string): string[] {
     return [`${path}:1: belongs to no layer; put it into one of ${Object.keys(LAYERS).join(', ')}`];
   }
   const found: string[] = path.endsWith('.css') ? foreignIn(path, text) : [];
-  for (const { specifier, line } of path.endsWith('.css') ? [] : importsOf(text)) {
+  for (const { specifier, line } of path.endsWith('.css') ? [] : importsOf(path, text)) {
     const problem = importProblem(path, name, layer, specifier);
     if (problem !== null) found.push(`${path}:${line}: ${problem}`);
   }
@@ -123,7 +123,7 @@ export function violationsOf(path: string, text: string): string[] {
 
 /** Each field has one owner: a class assigns only its own, and those of its file's private records. */
 function foreignWrites(path: string, text: string): string[] {
-  const code = blankNonCode(text);
+  const code = blankNonCode(path, text);
   const records = code.match(/^interface \w+ \{$[^}]*/gm)?.join('') ?? '';
   const assignments = new RegExp(String.raw`(?<!\bthis)\.(\w+)(?=${ASSIGNMENT})`, 'g');
   return [...code.matchAll(assignments)]
@@ -140,8 +140,8 @@ const FIELD_WRITE = new RegExp(String.raw`(\w*)[!?]?\.(\w+)(?=${ASSIGNMENT}|${MU
 const BULK_WRITE = /Object\.assign\(\s*(\w+),\s*\{([^}]*)\}/g;
 
 /** The fields of other objects that a file assigns, or whose collections it changes. */
-export function writtenFields(text: string): string[] {
-  const code = blankNonCode(text);
+function writtenFields(path: string, text: string): string[] {
+  const code = blankNonCode(path, text);
   const single = [...code.matchAll(FIELD_WRITE)].map(([, object, field]) => [object!, field!]);
   const bulk = [...code.matchAll(BULK_WRITE)].flatMap(([, object, fields]) =>
     [...fields!.matchAll(/(?:^|,)\s*(\w+)/g)].map(([, field]) => [object!, field!]),
@@ -159,7 +159,7 @@ export function writtenFields(text: string): string[] {
 /** The monitor's fold shares its records, so each field has one file that writes it. */
 export function sharedWrites(files: readonly (readonly [path: string, text: string])[]): string[] {
   const writes = files.flatMap(([path, text]) =>
-    writtenFields(text).map((field) => ({ field, path })),
+    writtenFields(path, text).map((field) => ({ field, path })),
   );
   return [...Map.groupBy(writes, ({ field }) => field)]
     .filter(([, writers]) => writers.length > 1)
@@ -229,7 +229,7 @@ function mayEnter(path: string, target: string): boolean {
 export function folderCycles(files: readonly (readonly [path: string, text: string])[]): string[] {
   const imported = new Map<string, Set<string>>();
   for (const [path, text] of files)
-    for (const { specifier } of importsOf(text)) {
+    for (const { specifier } of importsOf(path, text)) {
       if (!specifier?.startsWith('.')) continue;
       const from = posix.dirname(path).split('/');
       const to = posix.dirname(posix.join(...from, specifier)).split('/');
@@ -246,7 +246,7 @@ export function folderCycles(files: readonly (readonly [path: string, text: stri
 }
 
 function impurities(path: string, text: string): string[] {
-  const code = blankNonCode(text);
+  const code = blankNonCode(path, text);
   const found: string[] = [];
   for (const { pattern, use } of BANNED) {
     for (const match of code.matchAll(pattern)) {

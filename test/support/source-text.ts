@@ -1,87 +1,23 @@
-/**
- * Splits TypeScript text into what is code and what is not, well enough to look for names.
- *
- * `blankNonCode` returns a text of the same length and the same lines in which comments, the
- * contents of strings and regular expressions are spaces; quotes stay, and so does the
- * code inside `${}` of a template. Positions therefore hold in both texts.
- */
+/** Reads TypeScript sources with the bundler's parser, for the tests that look for names in them. */
 
-/** After these, a slash opens a regular expression; after a value it divides. */
-const BEFORE_REGEX = /(?:^|[(,=:[!&|?{};+\-*%<>~^]|\b(?:return|typeof|case|in|of|void|delete))\s*$/;
+import { type ESTree, type ParseResult, parseSync, Visitor } from 'rolldown/utils';
 
-export function blankNonCode(text: string): string {
-  const out = text.split('');
-  // Depth of braces at which each open template literal goes on, innermost last.
-  const templates: number[] = [];
-  let depth = 0;
-  let at = 0;
-
-  const blank = (from: number, to: number) => {
-    for (let i = from; i < to && i < text.length; i++) if (text[i] !== '\n') out[i] = ' ';
-  };
-  const skipTo = (end: number) => {
-    blank(at, end);
-    at = end;
-  };
-  const template = () => {
-    const start = at;
-    while (at < text.length && text[at] !== '`' && !text.startsWith('${', at)) {
-      at += text[at] === '\\' ? 2 : 1;
-    }
-    blank(start, at);
-    if (text[at] === '`') {
-      at += 1;
-    } else {
-      at += 2;
-      templates.push(depth);
-    }
-  };
-
-  while (at < text.length) {
-    const char = text[at]!;
-    if (text.startsWith('//', at)) {
-      const end = text.indexOf('\n', at);
-      skipTo(end < 0 ? text.length : end);
-    } else if (text.startsWith('/*', at)) {
-      const end = text.indexOf('*/', at + 2);
-      skipTo(end < 0 ? text.length : end + 2);
-    } else if (char === "'" || char === '"') {
-      const start = at + 1;
-      at = start;
-      while (at < text.length && text[at] !== char && text[at] !== '\n') {
-        at += text[at] === '\\' ? 2 : 1;
-      }
-      blank(start, at);
-      at += 1;
-    } else if (char === '`') {
-      at += 1;
-      template();
-    } else if (char === '}' && templates.at(-1) === depth) {
-      templates.pop();
-      at += 1;
-      template();
-    } else if (char === '/' && BEFORE_REGEX.test(out.slice(Math.max(0, at - 40), at).join(''))) {
-      const end = endOfRegex(text, at);
-      blank(at + 1, end - 1);
-      at = end;
-    } else {
-      if (char === '{') depth += 1;
-      if (char === '}') depth -= 1;
-      at += 1;
-    }
-  }
-  return out.join('');
+function parsed(path: string, text: string): ParseResult {
+  const result = parseSync(path, text, { sourceType: 'module' });
+  if (result.errors.length > 0) throw new Error(`${path}: ${result.errors[0]!.message}`);
+  return result;
 }
 
-function endOfRegex(text: string, start: number): number {
-  let inClass = false;
-  for (let i = start + 1; i < text.length && text[i] !== '\n'; i++) {
-    if (text[i] === '\\') i += 1;
-    else if (text[i] === '[') inClass = true;
-    else if (text[i] === ']') inClass = false;
-    else if (text[i] === '/' && !inClass) return i + 1;
-  }
-  return start + 1;
+/** The same text and positions, with spaces for comments, strings and regular expressions. */
+export function blankNonCode(path: string, text: string): string {
+  const { program, comments } = parsed(path, text);
+  const spans: ESTree.Span[] = [...comments];
+  const add = (node: ESTree.Span) => void spans.push(node);
+  new Visitor({ Literal: add, TemplateElement: add }).visit(program);
+  const code = text.split('');
+  for (const { start, end } of spans)
+    for (let at = start; at < end; at++) if (code[at] !== '\n') code[at] = ' ';
+  return code.join('');
 }
 
 /** 1-based line of a position. */
@@ -89,26 +25,30 @@ export function lineOf(text: string, position: number): number {
   return text.slice(0, position).split('\n').length;
 }
 
-interface ImportStatement {
-  /** What stands in the quotes, or null when the name is computed. */
+interface Import {
+  /** Null if the name is computed. */
   readonly specifier: string | null;
   readonly line: number;
 }
 
-const IMPORTS =
-  /\bfrom\s*(?<quote>['"])|\bimport\s*(?<bare>['"])|\b(?:import|require)\s*\(\s*(?<called>[^\s)])/dg;
-
 /** Every import, export from, dynamic import, import type and require of a source. */
-export function importsOf(text: string): ImportStatement[] {
-  const code = blankNonCode(text);
-  return [...code.matchAll(IMPORTS)].map((match) => {
-    const groups = match.indices!.groups!;
-    const [open] = (groups.quote ?? groups.bare ?? groups.called)!;
-    const quote = code[open]!;
-    const line = lineOf(code, match.index);
-    if (!'\'"`'.includes(quote)) return { specifier: null, line };
-    const end = code.indexOf(quote, open + 1);
-    const specifier = text.slice(open + 1, end);
-    return { specifier: quote === '`' && specifier.includes('${') ? null : specifier, line };
-  });
+export function importsOf(path: string, text: string): Import[] {
+  const result = parsed(path, text);
+  const { staticImports, staticExports } = result.module;
+  const entries = [...staticImports, ...staticExports.flatMap(({ entries }) => entries)];
+  const names = new Map<number, string | null>();
+  for (const { moduleRequest } of entries)
+    if (moduleRequest) names.set(moduleRequest.start, moduleRequest.value);
+  const add = (name: ESTree.Argument) =>
+    names.set(name.start, name.type === 'Literal' ? String(name.value) : null);
+  // Building the tree takes far longer than parsing, and few files need it.
+  if (/\b(?:import|require)\s*\(/.test(text))
+    new Visitor({
+      ImportExpression: ({ source }) => add(source),
+      TSImportType: ({ source }) => add(source),
+      CallExpression({ callee, arguments: [name] }) {
+        if (callee.type === 'Identifier' && callee.name === 'require' && name) add(name);
+      },
+    }).visit(result.program);
+  return [...names].map(([start, specifier]) => ({ specifier, line: lineOf(text, start) }));
 }
