@@ -1,7 +1,10 @@
 /** Finds the test files that a change can affect, for `npm test -- --changed`. */
 
 import { execFileSync } from 'node:child_process';
-import { posix } from 'node:path';
+import { existsSync, readFileSync } from 'node:fs';
+import { join, posix } from 'node:path';
+
+export const ROOT: string = join(import.meta.dirname, '..');
 
 /** A relative path in quotes: an import, or a file that the module reads or starts. */
 const RELATIVE_PATH = /'(\.\.?\/[^'\n]+)'/g;
@@ -26,7 +29,12 @@ export function changedFiles(root: string, base: string): string[] {
   ];
 }
 
-/** All paths are relative to the checkout. `read` returns a module's text, or '' if there is none. */
+/** The text of a file in the checkout, or '' if there is none. */
+export function readSource(path: string): string {
+  return existsSync(join(ROOT, path)) ? readFileSync(join(ROOT, path), 'utf8') : '';
+}
+
+/** All paths are relative to the checkout. `read` is like `readSource`. */
 export function affectedTests(
   changed: readonly string[],
   tests: readonly string[],

@@ -1,83 +1,89 @@
 /** When each test runs: in the gate (`.ci/run`), or in one area of `.ci/full`. */
 
 import { matchesGlob } from 'node:path';
-import { SLOW_UNIT_PATTERNS, type Tier } from './tiers.ts';
 
-/** Patterns by tier. They omit `.test.ts`, and are relative to the tier's directory or to `test`. */
-type Area = Readonly<Partial<Record<Tier, readonly string[]>>> & {
-  /** Its tests in this tier emulate chips or many floors, which fall behind real time under load. */
-  readonly runsAloneIn?: Tier;
-};
+/** A test file, relative to the checkout, in one of the projects of vitest.config.ts. */
+export interface TestFile {
+  readonly file: string;
+  readonly project: string;
+}
 
-const REST = ['**/*'];
+/** Each takes several seconds of CPU time, so a plain `npm test` leaves them to the gate. */
+export const SLOW_UNIT_TESTS: readonly string[] = [
+  'bin/keys',
+  '{bin/commands,tools}/{battery-log,flash/sd}',
+  '{bin/commands,tools}/{compare,explore,replay}/command',
+  '{bin/commands,tools}/sim/{command,outcomes,swarm-file}',
+  'firmware/member/{dock-doubt,member-settings,queues,redundancy,relearn,restarted-program,simulated-motors,upkeep}',
+  'firmware/radio/udp/swarm',
+  'firmware/telemetry/{gateway/reports/air,vda5050/stop-charging}',
+  'hardware/{drivers/battery-chemistries,gpio/bodies,robot/robot-body,robot/supervision}',
+  'monitor/history/{clock,history,retention}',
+  'monitor/{notify/maintenance,notify/notifier,notify/own-word,server/logbook}',
+  'scripts/release',
+  'sim/{block-working,clear-floor,forks,join-by-tool,left-on-pad,maintenance,stranded,stuck-on-pad}',
+  'sim/{batteries,battery-log/import,charging,charging-rules/activity,charging-rules/top-up,fleet,parking}',
+  'sim/{anonymous,cards-exchanged,checks/charges,checks/exceptions,corridors,determinism,faults/each-fault}',
+  'sim/{campaign/edits,campaign/growth,run/logical-times,run/zones}',
+  'src/roles/{full-below-target,robot-care,robot-state,robot-turns,robot/charge-session}',
+];
 
-/** A file belongs to the first area that matches it. */
-export const AREAS: Readonly<Record<string, Area>> = {
-  gate: {
-    unit: SLOW_UNIT_PATTERNS,
-    campaigns: [
-      'mutants/apply',
-      'released/{days,motors}.campaign',
-      'sim/regressions',
-      'sim/campaign/gate.campaign',
-      'sim/explore/repairs',
-    ],
-    integration: [
-      'processes/calm',
-      'processes/first-robot',
-      'processes/kills',
-      'processes/newest-release',
-      'processes/notify',
-      'processes/stop',
-      'python/supply',
-      'scripts/promised',
-    ],
-  },
-  unit: { unit: REST },
-  seeds: { campaigns: ['sim/seeds/*'] },
-  faults: { campaigns: ['sim/campaign/*', 'sim/bodies.campaign'] },
-  mutants: { campaigns: ['{mutants,sim/explore}/*'], system: ['sim/explore/*'] },
-  monitor: {
-    campaigns: ['{monitor,firmware/telemetry}/**/*'],
-    integration: [
-      '{monitor,peers,firmware/telemetry,sim/tour}/**/*',
-      'bin/{monitor,top}',
-      'processes/{monitor,demo-page,nats-cluster,vda5050,program-output,several-alarms,alarm-fixes,problem-sensor}',
-    ],
-    nightly: ['rabbitmq'],
-  },
-  bench: {
-    integration: ['bin/bench-turn'],
-    system: ['boards/bench-turn', 'machines/remote-bench'],
-    runsAloneIn: 'system',
-  },
-  hardware: {
-    campaigns: ['{hardware,sim/emulators,firmware/radio}/**/*'],
-    integration: [
-      '{hardware,sim/emulators,firmware/radio}/**/*',
-      'processes/{serial,gateway,doctor-radio,nav2-and-plugs}',
-    ],
-    system: ['{boards,bin,hardware,sim/emulators}/**/*'],
-    runsAloneIn: 'system',
-  },
-  simulations: { campaigns: REST },
-  package: { integration: ['docs/*', 'processes/build'], system: ['scripts/*'] },
-  hub: { system: ['machines/{first-charge,move-to-hub}'] },
-  sites: { system: ['machines/{other-network,upgrade-hub,edit-program,rover}'] },
-  'normal-day': { system: ['machines/normal-day'] },
-  outages: { system: ['machines/outages'] },
-  installation: { system: ['machines/{sd-card,maintenance,deploy-program}'] },
-  machines: { system: ['machines/*'] },
-  upstream: { system: ['machines/upstream/*'] },
-  flash: {
-    integration: ['{tools/flash,firmware/system,firmware/update}/**/*', 'processes/flash-*'],
-    system: ['{firmware,released,tools}/**/*'],
-  },
-  rovers: { integration: ['floor/{tape,radio}'], runsAloneIn: 'integration' },
-  floor: { integration: ['floor/*'], runsAloneIn: 'integration' },
-  python: { integration: ['python/*'] },
-  processes: { integration: REST },
-  kernel: { nightly: ['kernel/*'] },
+/**
+ * The other projects' files, each in the first area that matches it. Patterns are relative to
+ * `test`, and omit `.test.ts`.
+ */
+export const AREAS: Readonly<Record<string, readonly string[]>> = {
+  gate: [
+    'mutants/apply',
+    'released/{days,motors}.campaign',
+    'sim/regressions',
+    'sim/campaign/gate.campaign',
+    'sim/explore/repairs',
+    'integration/processes/calm',
+    'integration/processes/first-robot',
+    'integration/processes/kills',
+    'integration/processes/newest-release',
+    'integration/processes/notify',
+    'integration/processes/stop',
+    'integration/python/supply',
+    'integration/scripts/promised',
+  ],
+  unit: [],
+  seeds: ['sim/seeds/*'],
+  faults: ['sim/campaign/*', 'sim/bodies.campaign'],
+  mutants: ['{mutants,sim/explore}/*', 'system/sim/explore/*'],
+  monitor: [
+    '{monitor,firmware/telemetry}/**/*',
+    'integration/{monitor,peers,firmware/telemetry,sim/tour}/**/*',
+    'integration/bin/{monitor,top}',
+    'integration/processes/{monitor,demo-page,nats-cluster,vda5050,program-output,several-alarms,alarm-fixes,problem-sensor}',
+    'nightly/rabbitmq',
+  ],
+  bench: ['integration/bin/bench-turn', 'system/{boards/bench-turn,machines/remote-bench}'],
+  hardware: [
+    '{,integration/}{hardware,sim/emulators,firmware/radio}/**/*',
+    'integration/processes/{serial,gateway,doctor-radio,nav2-and-plugs}',
+    'system/{boards,bin,hardware,sim/emulators}/**/*',
+  ],
+  simulations: ['!(integration|system|nightly)/**/*'],
+  package: ['integration/{docs/*,processes/build}', 'system/scripts/*'],
+  hub: ['system/machines/{first-charge,move-to-hub}'],
+  sites: ['system/machines/{other-network,upgrade-hub,edit-program,rover}'],
+  'normal-day': ['system/machines/normal-day'],
+  outages: ['system/machines/outages'],
+  installation: ['system/machines/{sd-card,maintenance,deploy-program}'],
+  machines: ['system/machines/*'],
+  upstream: ['system/machines/upstream/*'],
+  flash: [
+    'integration/{tools/flash,firmware/system,firmware/update}/**/*',
+    'integration/processes/flash-*',
+    'system/{firmware,released,tools}/**/*',
+  ],
+  rovers: ['integration/floor/{tape,radio}'],
+  floor: ['integration/floor/*'],
+  python: ['integration/python/*'],
+  processes: ['integration/**/*'],
+  kernel: ['nightly/kernel/*'],
 };
 
 /** `.ci/run` runs the first two areas. */
@@ -92,13 +98,17 @@ export function areasNamed(names: readonly string[]): string[] {
   return [...new Set(areas)];
 }
 
-/** `file` is relative to the checkout. */
-export function matchesPattern(file: string, tier: Tier, pattern: string): boolean {
-  return matchesGlob(file, `test/{${tier}/,}${pattern}.test.ts`);
+export function matchesPattern(file: string, pattern: string): boolean {
+  return matchesGlob(file, `test/${pattern}.test.ts`);
 }
 
-export function areaOf(file: string, tier: Tier): string | undefined {
-  return Object.keys(AREAS).find((name) =>
-    AREAS[name]![tier]?.some((pattern) => matchesPattern(file, tier, pattern)),
-  );
+export function areaOf({ file, project }: TestFile): string | undefined {
+  const matches = (pattern: string) => matchesPattern(file, pattern);
+  if (project === 'unit') return SLOW_UNIT_TESTS.some(matches) ? 'gate' : 'unit';
+  return Object.keys(AREAS).find((name) => AREAS[name]!.some(matches));
+}
+
+/** The folder whose Debian packages the test needs (scripts/provision), if any. */
+export function provisionOf({ file }: TestFile): string | undefined {
+  return /^test\/(integration|system|nightly)\//.exec(file)?.[1];
 }

@@ -3,8 +3,10 @@
  * needs anything else then fails on a developer's machine too, and not only on a fresh one.
  */
 
-import { existsSync, mkdirSync, symlinkSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
+import type { TestProject } from 'vitest/node';
 
 const PROGRAMS = `
   awk base64 basename bash cat chmod chown cmp comm cp cut date dd df diff dirname du echo env expr false find
@@ -12,14 +14,16 @@ const PROGRAMS = `
   realpath rm rmdir script sed seq setsid sh sha256sum sleep sort stat stty sync tail tar tee test
   timeout touch tr true tty uname uniq wc xargs`;
 
-/** Links those programs into `folder`, and returns the PATH. */
-export function basePath(folder: string): string {
-  mkdirSync(folder);
+/** The global setup of the project `unit`. Returns its teardown. */
+export default function setup({ config }: TestProject): () => void {
+  const folder = mkdtempSync(join(tmpdir(), 'roost-base-'));
   const searched = (process.env.PATH ?? '').split(delimiter);
   for (const name of PROGRAMS.trim().split(/\s+/)) {
     const found = searched.map((each) => join(each, name)).find(existsSync);
     if (found !== undefined) symlinkSync(found, join(folder, name));
   }
   symlinkSync(process.execPath, join(folder, 'node'));
-  return folder;
+  // A vitest that a test starts would store a token in the user's home.
+  Object.assign(config.env, { PATH: folder, XDG_DATA_HOME: join(folder, 'data') });
+  return () => rmSync(folder, { recursive: true, force: true });
 }

@@ -30,7 +30,7 @@ const { status } = spawnSync(
   [
     join(root, 'node_modules/vitest/vitest.mjs'),
     'run',
-    '--project=unit*',
+    '--project=unit',
     '--coverage.enabled',
     '--coverage.reportOnFailure',
     '--coverage.exclude=**/*.d.ts',

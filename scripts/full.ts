@@ -7,13 +7,14 @@ import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { areasNamed } from './areas.ts';
+import { ROOT } from './affected.ts';
+import { areasNamed, provisionOf } from './areas.ts';
 import { type Ended, type Job, planLanes, runLanes, summarize } from './lanes.ts';
-import { PROVISIONED_TIERS, ROOT } from './tiers.ts';
+import { listTests } from './select-tests.ts';
 
-async function runJob({ area, tiers, niceness }: Job): Promise<Ended> {
+async function runJob({ area, projects, niceness }: Job): Promise<Ended> {
   const startedAtMs = performance.now();
-  const options = [`--area=${area}`, ...tiers.map((tier) => `--${tier}`)];
+  const options = [`--area=${area}`, ...projects.map((name) => `--project=${name}`)];
   const command = [process.execPath, join(ROOT, 'scripts/test.ts'), ...options];
   const child = spawn('nice', ['-n', String(niceness), ...command]);
   const lines: string[] = [];
@@ -34,11 +35,11 @@ try {
   console.error((error as Error).message);
   process.exit(2);
 }
-const lanes = planLanes(areas);
+const tests = await listTests(areas.map((area) => `--area=${area}`));
+const lanes = planLanes(areas, tests);
 
 // Lanes would compete for apt's lock. If this fails, the areas that lack a package report it.
-const jobs = Object.values(lanes).flat();
-const needed = PROVISIONED_TIERS.filter((tier) => jobs.some(({ tiers }) => tiers.includes(tier)));
+const needed = [...new Set(tests.flatMap((test) => provisionOf(test) ?? []))];
 if (needed.length > 0) spawnSync(join(ROOT, 'scripts/provision'), needed, { stdio: 'inherit' });
 
 const { text, failed } = summarize(areas, await runLanes(lanes, runJob), performance.now());

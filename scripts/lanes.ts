@@ -1,12 +1,11 @@
 /** Which parts of `.ci/full` run side by side, and the summary of their results. */
 
-import { AREAS } from './areas.ts';
-import { TIERS, type Tier } from './tiers.ts';
+import { areaOf, provisionOf, type TestFile } from './areas.ts';
 
-/** Some tiers of an area, which one `npm test` runs. */
+/** Some projects of an area, which one `npm test` runs. */
 export interface Job {
   readonly area: string;
-  readonly tiers: readonly Tier[];
+  readonly projects: readonly string[];
   readonly niceness: number;
 }
 
@@ -22,19 +21,31 @@ const CAMPAIGN_NICENESS = 7;
 
 type Lanes = Record<'campaigns' | 'alone' | 'processes' | 'machines', Job[]>;
 
-function laneOf(area: string, tier: Tier): keyof Lanes {
-  if (tier === 'campaigns') return 'campaigns';
-  if (tier === AREAS[area]!.runsAloneIn) return 'alone';
-  // Integration tests start many processes at once, so their areas share one lane.
-  return AREAS[area]!.integration ? 'processes' : 'machines';
-}
+/** In these folders, an area emulates chips or many floors, which fall behind real time under load. */
+const RUNS_ALONE: Readonly<Record<string, string>> = {
+  bench: 'system',
+  hardware: 'system',
+  rovers: 'integration',
+  floor: 'integration',
+};
 
-export function planLanes(areas: readonly string[]): Lanes {
+export function planLanes(areas: readonly string[], tests: readonly TestFile[]): Lanes {
   const lanes: Lanes = { campaigns: [], alone: [], processes: [], machines: [] };
+  const byArea = Map.groupBy(tests, areaOf);
   for (const area of areas) {
-    const used = TIERS.filter((tier) => AREAS[area]![tier]);
-    for (const [lane, tiers] of Map.groupBy(used, (tier) => laneOf(area, tier)))
-      lanes[lane].push({ area, tiers, niceness: lane === 'campaigns' ? CAMPAIGN_NICENESS : 0 });
+    const own = byArea.get(area) ?? [];
+    // Integration tests start many processes at once, so their areas share one lane.
+    const shared = own.some((test) => provisionOf(test) === 'integration')
+      ? 'processes'
+      : 'machines';
+    const laneOf = (test: TestFile): keyof Lanes => {
+      if (test.project.startsWith('campaigns')) return 'campaigns';
+      return area in RUNS_ALONE && provisionOf(test) === RUNS_ALONE[area] ? 'alone' : shared;
+    };
+    for (const [lane, files] of Map.groupBy(own, laneOf)) {
+      const projects = [...new Set(files.map(({ project }) => project))];
+      lanes[lane].push({ area, projects, niceness: lane === 'campaigns' ? CAMPAIGN_NICENESS : 0 });
+    }
   }
   return lanes;
 }

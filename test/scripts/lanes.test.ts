@@ -1,46 +1,43 @@
-import { globSync } from 'node:fs';
 import { setImmediate } from 'node:timers/promises';
 import { expect, test } from 'vitest';
-import { AREAS, areaOf, areasNamed, FULL_AREAS } from '../../scripts/areas.ts';
+import { areaOf, areasNamed, FULL_AREAS } from '../../scripts/areas.ts';
 import { type Job, planLanes, runLanes, summarize } from '../../scripts/lanes.ts';
-import { BOARDS, ROOT, TIERS } from '../../scripts/tiers.ts';
+import { listTests } from '../../scripts/select-tests.ts';
 
-test('every tier of every area runs once, even if the area is named twice', () => {
-  const jobs = Object.values(planLanes(areasNamed(['hub', 'full']))).flat();
-  const planned = jobs.flatMap(({ area, tiers }) => tiers.map((tier) => `${area} ${tier}`));
-  const all = FULL_AREAS.flatMap((area) =>
-    TIERS.filter((tier) => tier in AREAS[area]!).map((tier) => `${area} ${tier}`),
-  );
-  expect(planned.sort()).toEqual(all.sort());
+const tests = await listTests(['--area=full']);
+const lanes = planLanes(FULL_AREAS, tests);
+const has = (kind: string) => (job: Job) => job.projects.some((name) => name.startsWith(kind));
+
+test('every project of every area runs once, even if the area is named twice', () => {
+  const jobs = Object.values(planLanes(areasNamed(['hub', 'full']), tests)).flat();
+  const planned = jobs.flatMap(({ area, projects }) => projects.map((name) => `${area} ${name}`));
+  const all = new Set(tests.map((test) => `${areaOf(test)} ${test.project}`));
+  expect(planned.sort()).toEqual([...all].sort());
 });
 
 test('only campaigns have a low priority, and the integration tests that run beside others share a lane', () => {
-  const { alone, ...others } = planLanes(FULL_AREAS);
-  const lanes = Object.values(others);
-  for (const { tiers, niceness } of [...alone, ...lanes.flat()])
-    for (const tier of tiers) expect(niceness > 0).toBe(tier === 'campaigns');
-  expect(
-    lanes.filter((jobs) => jobs.some(({ tiers }) => tiers.includes('integration'))),
-  ).toHaveLength(1);
+  for (const { projects, niceness } of Object.values(lanes).flat())
+    for (const name of projects) expect(niceness > 0).toBe(name.startsWith('campaigns'));
+  expect([...lanes.campaigns, ...lanes.machines].filter(has('integration'))).toEqual([]);
 });
 
 test('every area with a test of an emulated board declares that', () => {
-  const areas = globSync(BOARDS, { cwd: ROOT }).map((file) => areaOf(file, 'system')!);
-  expect(new Set(areas.map((area) => AREAS[area]!.runsAloneIn))).toEqual(new Set(['system']));
+  const emulating = Object.values(lanes).flat().filter(has('system-boards'));
+  expect(emulating).toEqual(lanes.alone.filter(has('system')));
 });
 
 test('only campaigns run beside emulated chips and floors', async () => {
   const running = new Set<Job>();
   const overlaps: string[][] = [];
-  await runLanes(planLanes(FULL_AREAS), async (job) => {
+  await runLanes(lanes, async (job) => {
     if (job.niceness === 0) running.add(job);
-    overlaps.push([...running].map(({ area, tiers }) => `${area} ${tiers}`));
+    overlaps.push([...running].map(({ area, projects }) => `${area} ${projects}`));
     await setImmediate();
     running.delete(job);
     return { area: job.area, exitCode: 0, output: '', elapsedMs: 0 };
   });
   const shared = overlaps.filter((jobs) => jobs.length > 1).flat();
-  expect(shared).toContain('hub system');
+  expect(shared).toContain('hub system-machines');
   expect(shared.filter((job) => /^(bench|hardware) .*system|^rovers|^floor/.test(job))).toEqual([]);
 });
 
@@ -52,7 +49,7 @@ test('a lane continues after a failure, and a crash or an empty area counts as o
     sites: [1, '0 passed, 0 failed'],
   };
   const areas = Object.keys(results);
-  const ended = await runLanes(planLanes(areas), async ({ area }) => {
+  const ended = await runLanes(planLanes(areas, tests), async ({ area }) => {
     const [exitCode, output] = results[area]!;
     return { area, exitCode, output, elapsedMs: 90_000 };
   });

@@ -1,41 +1,34 @@
+import { spawnSync } from 'node:child_process';
 import { globSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { AREAS, areaOf, FULL_AREAS, matchesPattern } from '../../scripts/areas.ts';
-import { findTests, selectTests } from '../../scripts/select-tests.ts';
-import { ROOT, readSource, TIERS } from '../../scripts/tiers.ts';
+import { ROOT, readSource } from '../../scripts/affected.ts';
+import { AREAS, areaOf, FULL_AREAS, matchesPattern, SLOW_UNIT_TESTS } from '../../scripts/areas.ts';
+import { listTests } from '../../scripts/select-tests.ts';
 
-const found = await findTests([]);
-const find: typeof findTests = async (filters) => (filters.length > 0 ? findTests(filters) : found);
-const select = async (...args: string[]) => (await selectTests(args, find)).tests;
-const groupsOf = (path: string) =>
-  found.flatMap(({ file, group }) => (file === path ? group : [])).sort();
-const unitFiles = found.flatMap(({ file, tier }) => (tier === 'unit' ? file : []));
+const found = await listTests(['--project=*']);
+const projectsOf = (path: string) =>
+  found.flatMap(({ file, project }) => (file === path ? project : [])).sort();
+const unitFiles = found.flatMap(({ file, project }) => (project === 'unit' ? file : []));
 
-test('every test file belongs to the gate or to exactly one area', async () => {
-  const run = [await select(), await select('--area=gate'), await select('--area=full')].flat();
+test('every test file belongs to a project, and to the gate or an area', () => {
   const files = globSync('test/**/*.test.*', { cwd: ROOT }).filter((f) => !f.endsWith('.snap'));
-  expect(files.filter((path) => !run.some(({ file }) => file === path))).toEqual([]);
-  expect(found.filter((one) => run.filter((other) => other === one).length !== 1)).toEqual([]);
-});
-
-test('a plain npm test leaves out the slow unit files, and --unit includes them', async () => {
-  const groups = async (...args: string[]) =>
-    new Set((await select(...args)).map(({ group }) => group));
-  expect(await groups()).toEqual(new Set(['unit']));
-  expect(await groups('--unit')).toEqual(new Set(['unit', 'unit-slow']));
+  expect(files.filter((path) => projectsOf(path).length === 0)).toEqual([]);
+  expect(found.filter((test) => areaOf(test) === undefined)).toEqual([]);
 });
 
 test('every pattern adds a file to its area, so a renamed file cannot leave the gate unnoticed', () => {
+  const isUnused = (area: string, isUnit: boolean) => (pattern: string) =>
+    !found.some(
+      (test) =>
+        (test.project === 'unit') === isUnit &&
+        matchesPattern(test.file, pattern) &&
+        areaOf(test) === area,
+    );
   const unused = Object.entries(AREAS).flatMap(([name, area]) =>
-    TIERS.flatMap((tier) => {
-      const files = found.filter((test) => test.tier === tier).map(({ file }) => file);
-      const isUsed = (pattern: string) =>
-        files.some((file) => matchesPattern(file, tier, pattern) && areaOf(file, tier) === name);
-      return (area[tier] ?? []).filter((pattern) => !isUsed(pattern));
-    }),
+    area.filter(isUnused(name, false)),
   );
-  expect(unused).toEqual([]);
+  expect([...unused, ...SLOW_UNIT_TESTS.filter(isUnused('gate', true))]).toEqual([]);
 });
 
 test('the scheduled workflow and CONTRIBUTING.md list every area', () => {
@@ -46,47 +39,49 @@ test('the scheduled workflow and CONTRIBUTING.md list every area', () => {
   expect(rows.map(([, area]) => area)).toEqual(FULL_AREAS);
 });
 
-test('a file that leaves tests to the campaigns, also through a contract, runs in both tiers', () => {
+test('a file that leaves tests to the campaigns, also through a contract, runs in both projects', () => {
   const samples = /support\/campaign\.ts'|\b(supervision|election|exclusion)Contract\(/;
   const sampling = unitFiles.filter((file) => samples.test(readSource(file)));
   expect(sampling).toContain('test/sim/regressions.test.ts');
-  for (const file of sampling) expect(groupsOf(file), file).toContain('sampled');
+  for (const file of sampling) expect(projectsOf(file), file).toContain('campaigns-sampled');
 });
 
-test('no other groups share a file', () => {
-  const shared = found.map(({ file }) => groupsOf(file)).filter(({ length }) => length > 1);
-  expect(new Set(shared.map(String))).toEqual(new Set(['sampled,unit', 'sampled,unit-slow']));
+test('no other projects share a file', () => {
+  const shared = found.map(({ file }) => projectsOf(file)).filter(({ length }) => length > 1);
+  expect(new Set(shared.map(String))).toEqual(new Set(['campaigns-sampled,unit']));
 });
 
-// These find their programs without the PATH, so the unit tier's short PATH does not stop them.
+test('a unit test finds only base programs', () => {
+  expect(spawnSync('sed', ['--version']).status).toBe(0);
+  expect(spawnSync('whoami').error).toMatchObject({ code: 'ENOENT' });
+});
+
+// These find their programs without the PATH.
 test('no unit test starts Mosquitto, a browser or an SSH server', () => {
   const starts = /^import (?!type ).*\/support\/(mosquitto|browser|ssh-server)\.ts'/m;
   expect(unitFiles.filter((file) => starts.test(readSource(file)))).toEqual([]);
 });
 
-test.each([
-  [[], ['unit']],
-  [['-t', 'full disk'], ['unit']],
-  [['--integration'], ['integration']],
-  [
-    ['--system', '--integration'],
-    ['integration', 'system'],
-  ],
-  [['--all'], ['unit', 'campaigns', 'integration', 'system']],
-  [['--all', '--nightly'], TIERS],
-  [['--area=gate'], ['unit', 'campaigns', 'integration']],
-  [['--area=hardware', '--system'], ['system']],
-  [['test/mutants'], ['campaigns']],
-  [['firmware/store'], ['unit', 'integration']],
-  [['--unit', 'firmware/radio'], ['unit']],
-  [['no-such-file'], []],
-])('the arguments %j select the tiers %j', async (args, tiers) => {
-  expect(new Set((await select(...args)).map(({ tier }) => tier))).toEqual(new Set(tiers));
+test.each<[string[], (area: string, project: string, file: string) => boolean]>([
+  [[], (area) => area === 'unit'],
+  [['-t', 'full disk'], (area) => area === 'unit'],
+  [['--project=unit'], (_, project) => project === 'unit'],
+  [['--area=gate'], (area) => area === 'gate'],
+  [['--area=full'], (area) => FULL_AREAS.includes(area)],
+  [['--area=hardware', '--project=system'], (...is) => is[0] === 'hardware' && is[1] === 'system'],
+  [['firmware/store'], (_area, _project, file) => file.includes('firmware/store')],
+  [['no-such-file'], () => false],
+])('the arguments %j select their files', async (args, isSelected) => {
+  const expected = found.filter((test) => isSelected(areaOf(test)!, test.project, test.file));
+  const lines = (tests: typeof found) => tests.map((test) => JSON.stringify(test)).sort();
+  expect(lines(await listTests(args))).toEqual(lines(expected));
 });
 
 test.each(['seed', '', 'constructor'])(
   'the area %j is refused, with the valid names',
   async (name) => {
-    await expect(select('--area=seeds', `--area=${name}`)).rejects.toThrow(FULL_AREAS.join(', '));
+    await expect(listTests(['--area=seeds', `--area=${name}`])).rejects.toThrow(
+      FULL_AREAS.join(', '),
+    );
   },
 );

@@ -10,21 +10,21 @@ test('the CPU time includes child processes that have exited', () => {
   expect(after - before).toBeGreaterThan(0.1);
 });
 
-test('a summary lists the tier, its groups and its ten slowest files', () => {
+test('a summary lists the total, the projects and the ten slowest files', () => {
   const files = Array.from({ length: 11 }, (_, index) => ({
     file: `test/${index}.test.ts`,
-    group: index === 0 ? 'boards' : 'system',
+    project: index === 0 ? 'boards' : 'system',
     startMs: 1000 * index,
     endMs: 3000 * index + 500,
     cpuSeconds: index / 2,
   }));
   const total = { startMs: 0, endMs: 32_000, cpuSeconds: 30 };
-  expect(formatTimes('system', total, files)).toMatchInlineSnapshot(`
+  expect(formatTimes(total, files)).toMatchInlineSnapshot(`
     "
       CPU s  elapsed s
-       30.0       32.0  system tier
-        0.0        0.5  boards group (1 file)
-       27.5       29.5  system group (10 files)
+       30.0       32.0  all
+        0.0        0.5  boards (1 file)
+       27.5       29.5  system (10 files)
         5.0       20.5  test/10.test.ts
         4.5       18.5  test/9.test.ts
         4.0       16.5  test/8.test.ts

@@ -1,4 +1,4 @@
-/** Each test of a divided file runs in exactly one tier. This file is its own example. */
+/** Each test of a divided file runs in exactly one project. This file is its own example. */
 import { afterAll, describe, expect, type TestContext, TestRunner, test } from 'vitest';
 import { inCampaign, sampled } from './campaign.ts';
 

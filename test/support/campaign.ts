@@ -1,6 +1,6 @@
 /**
- * Divides the tests of one file between two tiers, so that each runs once. The campaigns tier runs
- * those that are declared with `inCampaign`, and the unit tier runs the others (scripts/tiers.ts).
+ * Divides the tests of one file between two projects, so that each runs once. `campaigns-sampled`
+ * runs those that are declared with `inCampaign`, and `unit` runs the others (vitest.config.ts).
  */
 
 import { type RunnerTask, type SuiteAPI, type TestAPI, TestRunner } from 'vitest';
@@ -11,7 +11,7 @@ declare module 'vitest' {
   }
 }
 
-/** Leaves the tests and suites that `declare` adds to the campaigns tier. */
+/** Leaves the tests and suites that `declare` adds to the campaigns. */
 export function inCampaign(declare: () => void): void {
   if (process.env.ROOST_PART === 'unit') return;
   const { tasks } = TestRunner.getCurrentSuite();
@@ -25,7 +25,7 @@ export function inCampaign(declare: () => void): void {
 
 type Table = (cases: readonly unknown[]) => (...args: unknown[]) => void;
 
-/** Like `test` or `describe`, but leaves all cases after the first `count` to the campaigns tier. */
+/** Like `test` or `describe`, but leaves all cases after the first `count` to the campaigns. */
 export function sampled<Api extends TestAPI | SuiteAPI>(
   api: Api,
   count = 1,
@@ -41,7 +41,7 @@ export function sampled<Api extends TestAPI | SuiteAPI>(
   return { each: divided('each'), for: divided('for') } as unknown as Api;
 }
 
-/** Skips the tests that the unit tier runs. */
+/** Skips the tests that the project `unit` runs. */
 export function skipUnitTests(task: RunnerTask): void {
   if (task.meta.isCampaign) return;
   if (task.type === 'suite') {

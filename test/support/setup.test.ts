@@ -3,7 +3,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { ROOT } from '../../scripts/tiers.ts';
+import { ROOT } from '../../scripts/affected.ts';
 import { run } from '../bin/run-roost.ts';
 import { scratchFolder } from './scratch.ts';
 
