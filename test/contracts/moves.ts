@@ -6,10 +6,10 @@
 
 import { describe, expect, test } from 'vitest';
 import { inCampaign } from '../support/campaign.ts';
+import { MINUTE_MS, SECOND_MS } from '../support/clock.ts';
 import { charges, type Scenario } from './supervision/scenario.ts';
 import { play } from './supervision/suite.ts';
 import type { Swarm } from './supervision/swarm.ts';
-import { MINUTE_MS, SECOND_MS } from './supervision/time.ts';
 import type { OpenWorld } from './supervision/world.ts';
 
 /** A move that takes its time and returns its result, while the robot stays where it is. */

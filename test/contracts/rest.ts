@@ -1,11 +1,11 @@
 /** Whatever ends the work calls `stop` first, in Python and with `runRobot`. */
 
 import { describe, expect, test } from 'vitest';
+import { MINUTE_MS, SECOND_MS } from '../support/clock.ts';
 import type { Sloppiness } from './moves.ts';
 import { charges, LOW_PERCENT } from './supervision/scenario.ts';
 import { play } from './supervision/suite.ts';
 import type { Swarm } from './supervision/swarm.ts';
-import { MINUTE_MS, SECOND_MS } from './supervision/time.ts';
 import type { OpenWorld } from './supervision/world.ts';
 
 const CAUSES: Readonly<Record<string, (swarm: Swarm) => unknown>> = {

@@ -1,11 +1,11 @@
 /** When a program without work makes way (docs/start/layout.md), in Python and with `runRobot`. */
 
 import { describe, expect, test } from 'vitest';
+import { MINUTE_MS, SECOND_MS } from '../support/clock.ts';
 import type { Sloppiness } from './moves.ts';
 import { charges } from './supervision/scenario.ts';
 import { play } from './supervision/suite.ts';
 import type { RobotUnderTest, Swarm } from './supervision/swarm.ts';
-import { MINUTE_MS, SECOND_MS } from './supervision/time.ts';
 import type { OpenWorld } from './supervision/world.ts';
 
 type Rule = (swarm: Swarm, program: Sloppiness) => Promise<void>;

@@ -4,9 +4,12 @@
  * a minute of faults takes some milliseconds; the emulated Arduino (sim/emulators/board) runs the real firmware.
  */
 
+// Loading it when a board is opened would take real time, while virtual time flies.
+import '../../hardware/link/firmata-link.ts';
 import type { Level } from '../../hardware/board/board.ts';
 import type { SerialStream } from '../../hardware/link/serial-stream.ts';
 import type { Timer } from '../../src/runtime/ports.ts';
+import type { FakeClock } from '../support/clock.ts';
 import { FakeDeadMan } from './fake-dead-man.ts';
 import {
   analogMapping,
@@ -19,7 +22,6 @@ import {
   ROOST,
 } from './fake-firmware.ts';
 import { FakePort } from './fake-port.ts';
-import type { HandTime } from './hand-time.ts';
 
 export { type FakeArduinoOptions, OLD_STANDARD, ROOST, STANDARD } from './fake-firmware.ts';
 
@@ -31,7 +33,7 @@ interface Pin {
 }
 
 export class FakeArduino {
-  private readonly time: HandTime;
+  private readonly time: FakeClock;
   private options: FakeArduinoOptions;
   private pins: Pin[] = [];
   private volts: number[] = Array(8).fill(0);
@@ -52,7 +54,7 @@ export class FakeArduino {
   closesWithinMs = 0;
   onPin: (pin: number, level: Level | null, atMs: number) => void = () => {};
 
-  constructor(time: HandTime, options: FakeArduinoOptions = ROOST) {
+  constructor(time: FakeClock, options: FakeArduinoOptions = ROOST) {
     this.time = time;
     this.options = options;
     this.sampling = time.makeTimer(() => this.sample());

@@ -1,7 +1,7 @@
 /** The dead-man of Roost's firmware, in the fake Arduino: as the frames describe it, and on time moved by hand. */
 
 import type { Timer } from '../../src/runtime/ports.ts';
-import type { HandTime } from './hand-time.ts';
+import type { FakeClock } from '../support/clock.ts';
 
 interface Hands {
   put(pin: number, value: number): void;
@@ -9,7 +9,7 @@ interface Hands {
 }
 
 export class FakeDeadMan {
-  private readonly time: HandTime;
+  private readonly time: FakeClock;
   private readonly hands: Hands;
   private readonly resetCause: number;
   private readonly timer: Timer;
@@ -20,7 +20,7 @@ export class FakeDeadMan {
   private trips = 0;
   private beat = 0;
 
-  constructor(time: HandTime, resetCause: number, hands: Hands) {
+  constructor(time: FakeClock, resetCause: number, hands: Hands) {
     this.time = time;
     this.hands = hands;
     this.resetCause = resetCause;

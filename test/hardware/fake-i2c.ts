@@ -3,8 +3,8 @@
  * firmata-io's do: by address and register, to everybody who has asked for that, in the order of the line.
  */
 
+import type { FakeClock } from '../support/clock.ts';
 import { FakeIo } from './fake-io.ts';
-import type { HandTime } from './hand-time.ts';
 
 /** How firmware shows that nobody answers: an empty answer, a text and stale bytes, nothing. */
 type Absence = 'empty' | 'stale' | 'silent';
@@ -15,10 +15,10 @@ export class FakeI2cIo extends FakeIo {
   absent: Absence | null = null;
   /** From a question to its answer. */
   delayMs = 2;
-  private readonly time: HandTime;
+  private readonly time: FakeClock;
   private isConfigured = false;
 
-  constructor(time: HandTime) {
+  constructor(time: FakeClock) {
     super();
     this.time = time;
   }

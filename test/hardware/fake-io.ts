@@ -6,6 +6,8 @@
  * to a body in place of the GPIO (`openGpio: async () => io`), it needs no serial line and no firmware.
  */
 
+// Loading it when a board is opened would take real time, while virtual time flies.
+import '../../hardware/link/gpio-link.ts';
 import { EventEmitter } from 'node:events';
 import type { Level } from '../../hardware/board/board.ts';
 import type { Io, IoPin } from '../../hardware/link/io.ts';

@@ -6,7 +6,7 @@ import { OwnRobot } from '../../hardware/program/own-robot.ts';
 import { ReportQueue } from '../../hardware/report-queue.ts';
 import type { BodyReport } from '../../src/roles/body.ts';
 import { AWAY } from '../src/roles/stage.ts';
-import { HandTime } from './hand-time.ts';
+import { FakeClock } from '../support/clock.ts';
 import { bodyOnStage } from './robot/stage.ts';
 import { robotOnStage } from './ros2/stage.ts';
 
@@ -43,7 +43,7 @@ describe('a turn of the library that ends before the report timer fires', () => 
     ['returns', () => {}, ['approaching', 'away']],
     ['docks and throws', dockAndFail, ['approaching', 'docked', 'away']],
   ])('is reported when it %s', async (_, take, expected) => {
-    const time = new HandTime();
+    const time = new FakeClock();
     const places: string[] = [];
     const robot = new Robot(() => {});
     const ports = {

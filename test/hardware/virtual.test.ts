@@ -2,12 +2,12 @@ import { expect, it } from 'vitest';
 import { openVirtualBody, runVirtualBody } from '../../hardware/virtual.ts';
 import type { BodyReport } from '../../src/roles/body.ts';
 import { VirtualBody } from '../../src/roles/index.ts';
-import { HandTime } from './hand-time.ts';
+import { FakeClock } from '../support/clock.ts';
 
 const BODY_OPTIONS = { speed: 1, batteryPercent: 60, requestBelow: 35, chargeTo: 90 };
 
 it('reports an approach that is canceled at once', async () => {
-  const time = new HandTime();
+  const time = new FakeClock();
   const heard: BodyReport[] = [];
   const body = openVirtualBody(BODY_OPTIONS, time, time.makeTimer, (report) => heard.push(report));
   await time.pass(0);
@@ -25,7 +25,7 @@ it.each([
   ['on the contacts', 'docked', 40_000, null],
   ['still on the contacts after leave', 'docked', 40_000, 100],
 ] as const)('a robot that is declared moved %s is %s', async (_, place, approachMs, leaveMs) => {
-  const time = HandTime.withoutIo();
+  const time = FakeClock.withoutIo();
   const options = { ...BODY_OPTIONS, corridors: true };
   const body = openVirtualBody(options, time, time.makeTimer, () => {});
   body.command({ do: 'approach', pad: 0 });
@@ -43,7 +43,7 @@ it.each([1, 600, 100_000])(
   'a stall finishes a move, but hardly changes the battery, at speed %i',
   async (speed) => {
     const minuteMs = 60_000 / speed;
-    const time = HandTime.withoutIo();
+    const time = FakeClock.withoutIo();
     const body = openVirtualBody({ ...BODY_OPTIONS, speed }, time, time.makeTimer, () => {});
     await time.freeze(600 * minuteMs);
     expect(body.report().batteryPercent).toBe(59);

@@ -27,6 +27,10 @@ export interface Quirks {
   losesWills?: boolean;
   /** Closes the connection of a client that asks for MQTT 5. */
   noMqtt5?: boolean;
+  /** Closes each connection as soon as it is made. */
+  refusesConnections?: boolean;
+  /** Answers nothing after a connection's first subscription. */
+  stalls?: boolean;
 }
 
 /** RabbitMQ 4.2. */
@@ -43,6 +47,8 @@ export class QuirkyBroker {
   /** May be changed at any time. */
   quirks: Quirks;
   readonly retained = new Map<string, Buffer>();
+  /** The number of TCP connections so far. */
+  connections = 0;
   /** The client id of each CONNECT. */
   readonly connects: string[] = [];
   /** The topic of each accepted message. */
@@ -50,6 +56,8 @@ export class QuirkyBroker {
   /** Called before a SUBSCRIBE is answered, when its filters are already in effect. */
   onSubscribe: (filters: string[]) => void = () => {};
   onPublish: (topic: string, payload: Buffer) => void = () => {};
+  /** Gets the bytes that a stalled connection leaves unanswered. */
+  onIgnored: (chunk: Buffer) => void = () => {};
   private readonly clients = new Set<Client>();
 
   private constructor(quirks: Quirks) {
@@ -67,6 +75,15 @@ export class QuirkyBroker {
       broker.dropClients();
     });
     return broker;
+  }
+
+  get sockets(): Socket[] {
+    return [...this.clients].map(({ socket }) => socket);
+  }
+
+  /** Puts any bytes on every connection. */
+  write(bytes: Uint8Array): void {
+    for (const socket of this.sockets) socket.write(bytes);
   }
 
   get filters(): string[] {
@@ -94,17 +111,22 @@ export class QuirkyBroker {
   private accept(socket: Socket): void {
     const client: Client = { socket, filters: new Set() };
     const packets = parser();
+    const isStalled = () => this.quirks.stalls && client.filters.size > 0;
     this.clients.add(client);
+    this.connections += 1;
     packets.on('packet', (packet) => {
-      if (!socket.destroyed && !this.handle(client, packet)) socket.destroy();
+      if (!socket.destroyed && !isStalled() && !this.handle(client, packet)) socket.destroy();
     });
-    socket.on('data', (chunk: Buffer) => packets.parse(chunk));
+    socket.on('data', (chunk: Buffer) =>
+      isStalled() ? this.onIgnored(chunk) : packets.parse(chunk),
+    );
     socket.on('error', () => {});
     socket.on('close', () => {
       this.clients.delete(client);
       const { will } = client;
       if (will && !this.quirks.losesWills) this.publish(will.topic, will.payload, will.retain);
     });
+    if (this.quirks.refusesConnections) socket.destroy();
   }
 
   /** Returns false to close the connection. */

@@ -1,8 +1,8 @@
 /** What the scenarios of the supervision contract have in common. */
 
 import { expect } from 'vitest';
+import { MINUTE_MS, SECOND_MS } from '../../support/clock.ts';
 import type { RobotUnderTest, Swarm, SwarmOptions } from './swarm.ts';
-import { MINUTE_MS, SECOND_MS } from './time.ts';
 
 export interface Scenario extends SwarmOptions {
   readonly title: string;

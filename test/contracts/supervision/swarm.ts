@@ -14,9 +14,9 @@ import { Robot } from '../../../src/roles/robot/robot.ts';
 import type { Role, RoleInput, RoleOutput } from '../../../src/roles/role.ts';
 import type { Timer } from '../../../src/runtime/ports.ts';
 import { rosterOf } from '../../src/protocol/stage.ts';
+import { FakeClock, SECOND_MS } from '../../support/clock.ts';
 import { SEED } from '../../support/seed.ts';
 import type { Situation } from './situations.ts';
-import { SECOND_MS, VirtualTime } from './time.ts';
 import { type Defects, NO_DEFECTS, type OpenWorld, type Truth, type World } from './world.ts';
 import { openVirtualWorld } from './worlds/virtual.ts';
 
@@ -57,9 +57,9 @@ export class RobotUnderTest {
   /** When it last drove or worked. */
   activeAtMs = 0;
   private defects = NO_DEFECTS;
-  private readonly time: VirtualTime;
+  private readonly time: FakeClock;
 
-  constructor(id: string, world: World, time: VirtualTime) {
+  constructor(id: string, world: World, time: FakeClock) {
     this.id = id;
     this.world = world;
     this.time = time;
@@ -129,7 +129,7 @@ interface Member {
 }
 
 export class Swarm {
-  readonly time = new VirtualTime();
+  readonly time = FakeClock.onDemand();
   readonly alarms: { readonly from: string; readonly reason: string }[] = [];
   /** Commands, phases and alarms in order, to explain a failure. */
   readonly log: string[] = [];

@@ -4,8 +4,8 @@ import type { PadMemory } from '../../../hardware/program/own-robot.ts';
 import type { PadIndex } from '../../../src/protocol/index.ts';
 import type { BodyReport, DockState } from '../../../src/roles/body.ts';
 import type { Body } from '../../../src/runtime/ports.ts';
+import type { FakeClock } from '../../support/clock.ts';
 import type { Situation } from './situations.ts';
-import type { VirtualTime } from './time.ts';
 
 /** What is wrong with a robot. A world ignores the defects of situations that it cannot express. */
 export interface Defects {
@@ -95,7 +95,7 @@ export interface World {
 }
 
 export interface WorldOptions {
-  readonly time: VirtualTime;
+  readonly time: FakeClock;
   readonly percent: number;
   /** The ids of the pads. */
   readonly pads: readonly string[];

@@ -6,10 +6,10 @@ import { MIN_SILENCE_MS } from '../../../firmware/library/silence-watch.ts';
 import { OwnRobot } from '../../../hardware/program/own-robot.ts';
 import { BAD_FIELD_GRACE_MS } from '../../../hardware/program/reported.ts';
 import type { BodyCommand } from '../../../src/roles/body.ts';
-import { HandTime } from '../../hardware/hand-time.ts';
+import { FakeClock } from '../../support/clock.ts';
 
 async function libraryRobot(getClear?: () => unknown) {
-  const time = new HandTime();
+  const time = new FakeClock();
   const library = new Robot(getClear);
   const ports = {
     ...{ clock: time, makeTimer: time.makeTimer, pads: ['p1', 'p2'], crossingMs: 0 },

@@ -9,7 +9,7 @@ import type { Level } from '../../../hardware/board/board.ts';
 import type { FirmataBoard } from '../../../hardware/link/board-link.ts';
 import { FirmataLink } from '../../../hardware/link/firmata-link.ts';
 import { FakeArduino } from '../../hardware/fake-arduino.ts';
-import { HandTime } from '../../hardware/hand-time.ts';
+import { FakeClock } from '../../support/clock.ts';
 
 const motor = (options: object) => new five.Motor(options as five.MotorOption);
 /** @types/johnny-five lacks the presets. */
@@ -22,7 +22,7 @@ async function open(motorPins?: Record<number, Level>, isDeadManOptional = false
   const { cache } = five.Board as unknown as { cache: object[] };
   const others = cache.splice(0);
   onTestFinished(() => void cache.unshift(...others));
-  const time = HandTime.withoutIo();
+  const time = FakeClock.withoutIo();
   const arduino = new FakeArduino(time);
   const guarded = Object.entries(motorPins ?? {}).map(([pin, safe]) => ({ pin: `D${pin}`, safe }));
   const link = new FirmataLink(

@@ -11,7 +11,7 @@ import { OwnRobot } from '../../../hardware/program/own-robot.ts';
 import { GROUP_WAIT_MS } from '../../../monitor/notify/alarm-tracker.ts';
 import { RandomStream } from '../../../sim/world/random-stream.ts';
 import type { BodyCommand } from '../../../src/roles/body.ts';
-import { HandTime } from '../../hardware/hand-time.ts';
+import { FakeClock } from '../../support/clock.ts';
 import { SEED } from '../../support/seed.ts';
 
 const WORK = { do: 'work' } as const;
@@ -35,7 +35,7 @@ async function start(
     verdict = { text: '' },
   } = {},
 ) {
-  const time = HandTime.withoutIo();
+  const time = FakeClock.withoutIo();
   const truth = { motor: 'off', running: 0, overlaps: 0, calls: [] as string[] };
   const move = async (name: string, ms: number, signal: AbortSignal): Promise<void> => {
     truth.calls.push(name);

@@ -6,10 +6,10 @@ import { MIN_SILENCE_MS } from '../../../firmware/library/silence-watch.ts';
 import { OwnPad } from '../../../hardware/program/own-pad.ts';
 import { readPadLine } from '../../../hardware/program/read-report.ts';
 import { BAD_FIELD_GRACE_MS } from '../../../hardware/program/reported.ts';
-import { HandTime } from '../../hardware/hand-time.ts';
+import { FakeClock } from '../../support/clock.ts';
 
 function openPad() {
-  const time = new HandTime();
+  const time = new FakeClock();
   const ports = { clock: time, makeTimer: time.makeTimer, onReport() {}, warn() {} };
   let session: PadSession;
   const body = new OwnPad(ports, (order) => session.obey(order), 'no program yet');

@@ -6,14 +6,14 @@ import type { ProgramMotors } from '../../../firmware/library/motors.ts';
 import { ProgramSession } from '../../../firmware/library/program-session.ts';
 import { Robot } from '../../../firmware/library/robot.ts';
 import type { RobotFields, RobotOrder } from '../../../hardware/program/messages.ts';
-import { HandTime } from '../../hardware/hand-time.ts';
+import { FakeClock } from '../../support/clock.ts';
 
 function fail(): never {
   throw new Error('the port is closed');
 }
 
 function start(changes: Partial<ProgramMotors>, { restarts = '' } = {}) {
-  const time = HandTime.withoutIo();
+  const time = FakeClock.withoutIo();
   const motors: ProgramMotors = {
     driveTo() {},
     backOff() {},

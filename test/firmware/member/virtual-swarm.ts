@@ -18,7 +18,6 @@ import {
 } from '../../../firmware/member/member.ts';
 import { type SwarmConfig, serialLink } from '../../../firmware/settings/swarm-config.ts';
 import { RandomStream } from '../../../sim/world/random-stream.ts';
-import { Schedule } from '../../../sim/world/schedule.ts';
 import type { GuardName } from '../../../src/protocol/index.ts';
 import type { MemberStatus } from '../../../src/roles/member/describe.ts';
 import {
@@ -27,6 +26,7 @@ import {
   judge,
   type TraceLine,
 } from '../../integration/processes/judge.ts';
+import { drainPromises, FakeClock } from '../../support/clock.ts';
 import { SEED } from '../../support/seed.ts';
 import { Machine, type World } from './machine.ts';
 import { MemoryBroker } from './memory-broker.ts';
@@ -80,7 +80,8 @@ export async function withSwarm(
 }
 
 export class VirtualSwarm implements World {
-  readonly schedule = new Schedule();
+  readonly time = new FakeClock(drainPromises);
+  readonly schedule = this.time.schedule;
   readonly broker: MemoryBroker;
   readonly secondBroker: MemoryBroker;
   readonly channel: SerialChannel | null;
@@ -190,12 +191,12 @@ export class VirtualSwarm implements World {
   }
 
   async run(forMs: number): Promise<void> {
-    await this.advance(this.nowMs + forMs, () => false);
+    await this.time.run(forMs, () => false);
   }
 
   /** Lets time pass up to the first event after which the condition holds. */
   async until(what: string, holds: () => boolean): Promise<void> {
-    if (await this.advance(this.nowMs + this.timeoutMs, holds)) return;
+    if (await this.time.run(this.timeoutMs, holds)) return;
     const recent = [...this.log.slice(-5), ...this.trace.slice(-20)];
     throw new Error(
       `not within ${this.timeoutMs} ms of virtual time: ${what}\n` +
@@ -264,19 +265,6 @@ export class VirtualSwarm implements World {
   /** Waits until the robot leads the newest epoch. */
   async leads(id: string): Promise<void> {
     while (this.leader() !== id) await this.line({ event: 'leader' });
-  }
-
-  /** Runs one event at a time, and lets the promises of each event settle before the next one. */
-  private async advance(untilMs: number, isDone: () => boolean): Promise<boolean> {
-    const { schedule } = this;
-    for (;;) {
-      // A tick that is requested from a microtask runs once the microtask queue is empty.
-      await new Promise((resolve) => process.nextTick(resolve));
-      if (isDone()) return true;
-      const { eventCount } = schedule;
-      schedule.run(untilMs, () => schedule.eventCount > eventCount);
-      if (schedule.eventCount === eventCount) return false;
-    }
   }
 }
 

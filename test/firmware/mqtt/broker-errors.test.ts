@@ -15,8 +15,8 @@ import {
   NOT_AUTHORIZED,
   NOT_TRUSTED,
 } from '../../support/broker-error.ts';
-import { startFakeBroker } from '../../support/fake-broker.ts';
 import { normalize } from '../../support/messages.ts';
+import { QuirkyBroker } from '../../support/quirky-broker.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 
 const folder = scratchFolder();
@@ -50,8 +50,7 @@ test('a missing or invalid CA file is named with the fix', () => {
 });
 
 test('a link reports a broker that no longer answers its pings', async () => {
-  const broker = await startFakeBroker();
-  onTestFinished(() => broker.close());
+  const broker = await QuirkyBroker.start({ stalls: true });
   const [up, down] = [Promise.withResolvers<void>(), Promise.withResolvers<string>()];
   const link = openBrokerLink({
     url: broker.url,

@@ -5,20 +5,14 @@ import { type BrokerLinkOptions, openBrokerLink } from '../../../firmware/mqtt/b
 import { publishPacket } from '../../../firmware/mqtt/publish-packet.ts';
 import { openMqttRadio } from '../../../firmware/radio/mqtt-radio.ts';
 import { allUp, type Station, stationOn } from '../../contracts/radio.ts';
-import { type FakeBroker, startFakeBroker } from '../../support/fake-broker.ts';
 import { normalize } from '../../support/messages.ts';
 import { inOwnTime } from '../../support/own-time.ts';
+import { QuirkyBroker } from '../../support/quirky-broker.ts';
 import { until } from '../../support/until.ts';
 
 const utf8 = (text: string) => new TextEncoder().encode(text);
 
 afterEach(() => void vi.restoreAllMocks());
-
-async function startBroker(options?: { refuse: boolean }): Promise<FakeBroker> {
-  const broker = await startFakeBroker(options);
-  onTestFinished(() => broker.close());
-  return broker;
-}
 
 function radioOn(url: string): Station {
   const station = stationOn((listener) => openMqttRadio({ url, topic: 't', listener }));
@@ -50,7 +44,7 @@ test.each([
   ],
   ['the default limits', {}, [50, 200, 200, 800, 800, 3200, 2500, 5000]],
 ])('retries with a growing, jittered backoff within %s', async (_what, limits, expected) => {
-  const broker = await startBroker({ refuse: true });
+  const broker = await QuirkyBroker.start({ refusesConnections: true });
   const connectTimeoutMs = 60_000;
   let draws = 0;
   // The draws alternate between the shortest wait (half) and the longest.
@@ -71,10 +65,10 @@ test.each([
 });
 
 test('suggests a duplicate client ID if the broker closes every connection immediately', async () => {
-  const broker = await startBroker();
+  const broker = await QuirkyBroker.start({ stalls: true });
   const link = linkTo(broker.url, {
     timing: { firstRetryMs: 5, longestRetryMs: 5 },
-    onUp: broker.drop,
+    onUp: () => broker.sockets.at(-1)!.end(),
   });
   await until('three reasons', () => link.told.length >= 3);
   expect(link.told[1]).toBe(link.told[0]);
@@ -87,9 +81,9 @@ test('suggests a duplicate client ID if the broker closes every connection immed
 });
 
 test('does not reconnect after close', async () => {
-  const broker = await startBroker({ refuse: true });
+  const broker = await QuirkyBroker.start({ refusesConnections: true });
   const link = linkTo(broker.url, { timing: { firstRetryMs: 20 } });
-  await until('a try', () => broker.connectedAtMs.length >= 1);
+  await until('a try', () => broker.connections >= 1);
   await link.close();
   await link.close();
   // A connection that was opened before the close may still reach the broker, so count the calls.
@@ -99,10 +93,10 @@ test('does not reconnect after close', async () => {
 });
 
 test('drops messages instead of queueing them if the broker stops reading', async () => {
-  const broker = await startBroker();
+  const broker = await QuirkyBroker.start({ stalls: true });
   const link = linkTo(broker.url);
   await until('up', () => link.told.includes('up'));
-  broker.pause();
+  broker.sockets[0]!.pause();
   const payload = new Uint8Array(10_000);
   let taken = 0;
   for (let i = 0; i < 3000; i++) {
@@ -118,7 +112,7 @@ test('drops messages instead of queueing them if the broker stops reading', asyn
 
 test('the socket does not hold small frames back (TCP_NODELAY)', async () => {
   const setNoDelay = vi.spyOn(Socket.prototype, 'setNoDelay');
-  const broker = await startBroker();
+  const broker = await QuirkyBroker.start({ stalls: true });
   const link = linkTo(broker.url);
   await until('up', () => link.told.includes('up'));
   const port = Number(new URL(broker.url).port);
@@ -130,7 +124,7 @@ test('the socket does not hold small frames back (TCP_NODELAY)', async () => {
 });
 
 test('a frame is on its way when send returns', async () => {
-  const broker = await startBroker();
+  const broker = await QuirkyBroker.start({ stalls: true });
   const write = vi.spyOn(Socket.prototype, 'write');
   const station = radioOn(broker.url);
   await allUp(station);
@@ -143,20 +137,20 @@ test('a frame is on its way when send returns', async () => {
 });
 
 test('ignores messages that it has not subscribed to', async () => {
-  const broker = await startBroker();
+  const broker = await QuirkyBroker.start({ stalls: true });
   const station = radioOn(broker.url);
   await allUp(station);
-  broker.say(publishPacket(utf8('other'), utf8('foreign'), false));
-  broker.say(publishPacket(utf8('t'), utf8('ok'), false));
+  broker.write(publishPacket(utf8('other'), utf8('foreign'), false));
+  broker.write(publishPacket(utf8('t'), utf8('ok'), false));
   await until('the right one is heard', () => station.heard.length > 0);
   expect(station.heard).toEqual([Buffer.from('ok').toString('hex')]);
 });
 
 test('garbage from the broker ends the connection, not the process', async () => {
-  const broker = await startBroker();
+  const broker = await QuirkyBroker.start({ stalls: true });
   const link = linkTo(broker.url, { timing: { firstRetryMs: 20, longestRetryMs: 40 } });
   await until('up', () => link.told.includes('up'));
-  broker.say(Uint8Array.of(0xf7, 0xff, 0xff, 0xff, 0xff, 0xff, 0x01));
+  broker.write(Uint8Array.of(0xf7, 0xff, 0xff, 0xff, 0xff, 0xff, 0x01));
   await until('up again', () => link.told.filter((each) => each === 'up').length === 2);
   expect(link.told[1]).toContain(broker.url);
 });

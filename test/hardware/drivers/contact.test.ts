@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import type { ContactBoard, Level } from '../../../hardware/board/board.ts';
 import { Debounce, openContact } from '../../../hardware/drivers/contact.ts';
+import { FakeClock } from '../../support/clock.ts';
 import { FakeIo } from '../fake-io.ts';
-import { HandTime } from '../hand-time.ts';
 
 const BOARD: ContactBoard = { pin: 'D2', closed: 'low', pullUp: true, debounceMs: 20 };
 
 const open = (board: ContactBoard = BOARD, prepare: (io: FakeIo) => void = () => {}) => {
-  const time = new HandTime();
+  const time = new FakeClock();
   const io = new FakeIo();
   prepare(io);
   const changes: (boolean | null)[] = [];
@@ -54,7 +54,7 @@ describe('polarity and pull-up', () => {
 test('the contact state is unknown until the board reports it', async () => {
   const { time, contact } = open();
   expect(contact.closed).toBeNull();
-  await time.settle();
+  await time.flush();
   expect(contact.closed).toBe(false);
 });
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { AnalogCurrentBoard } from '../../../hardware/board/board.ts';
 import { ampsOf, openAnalogCurrent } from '../../../hardware/drivers/current.ts';
+import { FakeClock } from '../../support/clock.ts';
 import { FakeIo } from '../fake-io.ts';
-import { HandTime } from '../hand-time.ts';
 
 const ACS712: AnalogCurrentBoard = {
   kind: 'analog',
@@ -13,7 +13,7 @@ const ACS712: AnalogCurrentBoard = {
 };
 
 const open = () => {
-  const time = new HandTime();
+  const time = new FakeClock();
   const io = new FakeIo();
   let readings = 0;
   const sensor = openAnalogCurrent({ io }, ACS712, { clock: time }, () => {

@@ -6,9 +6,9 @@ import type {
 } from '../../../hardware/board/board.ts';
 import { openBattery } from '../../../hardware/drivers/battery.ts';
 import { openDivider } from '../../../hardware/drivers/divider.ts';
+import { FakeClock } from '../../support/clock.ts';
 import { FakeI2cIo } from '../fake-i2c.ts';
 import { FakeIo } from '../fake-io.ts';
-import { HandTime } from '../hand-time.ts';
 
 const DIVIDER: DividerBoard = { kind: 'divider', pin: 'A0', ratio: 3, referenceVolts: 5 };
 const INA219: Ina219Board = { kind: 'ina219', address: 0x40, shuntOhms: 0.1 };
@@ -22,7 +22,7 @@ const ACS712: AnalogCurrentBoard = {
 
 describe('voltage readings through a divider', () => {
   function open() {
-    const time = new HandTime();
+    const time = new FakeClock();
     const io = new FakeIo();
     const sensor = openDivider({ io }, DIVIDER, { clock: time });
     const sample = async (volts: number, times = 1) => {
@@ -78,12 +78,12 @@ describe('voltage readings through a divider', () => {
 });
 
 describe('the combined battery sensors', () => {
-  function ports(time: HandTime) {
+  function ports(time: FakeClock) {
     return { clock: time, makeTimer: time.makeTimer };
   }
 
   it('report no current without a current sensor', async () => {
-    const time = new HandTime();
+    const time = new FakeClock();
     const io = new FakeIo();
     const sensor = openBattery({ io }, { volts: DIVIDER, current: null }, ports(time));
     expect(sensor.reading()).toBeNull();
@@ -94,7 +94,7 @@ describe('the combined battery sensors', () => {
   });
 
   it('poll a shared chip once for both voltage and current', async () => {
-    const time = new HandTime();
+    const time = new FakeClock();
     const io = new FakeI2cIo(time);
     io.registers.set(0x02, 1850 << 3);
     io.registers.set(0x01, 5000);
@@ -107,7 +107,7 @@ describe('the combined battery sensors', () => {
   });
 
   it('poll two chips at separate addresses', async () => {
-    const time = new HandTime();
+    const time = new FakeClock();
     const io = new FakeI2cIo(time);
     const other = { ...INA219, address: 0x41 };
     const sensor = openBattery({ io }, { volts: INA219, current: other }, ports(time));
@@ -118,7 +118,7 @@ describe('the combined battery sensors', () => {
   });
 
   it('continue with only the voltage if the current sensor fails', async () => {
-    const time = new HandTime();
+    const time = new FakeClock();
     const io = new FakeIo();
     const sensor = openBattery({ io }, { volts: DIVIDER, current: ACS712 }, ports(time));
     for (let i = 0; i < 5; i += 1) {
@@ -136,7 +136,7 @@ describe('the combined battery sensors', () => {
   });
 
   it('report the driver’s error if there is no voltage reading', async () => {
-    const time = new HandTime();
+    const time = new FakeClock();
     const io = new FakeI2cIo(time);
     io.absent = 'empty';
     const sensor = openBattery({ io }, { volts: INA219, current: INA219 }, ports(time));

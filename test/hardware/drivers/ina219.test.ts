@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import type { Ina219Board } from '../../../hardware/board/board.ts';
 import { openIna219 } from '../../../hardware/drivers/ina219.ts';
+import { FakeClock } from '../../support/clock.ts';
 import { FakeI2cIo } from '../fake-i2c.ts';
 import { FakeIo } from '../fake-io.ts';
-import { HandTime } from '../hand-time.ts';
 
 const BOARD: Ina219Board = { kind: 'ina219', address: 0x40, shuntOhms: 0.1 };
 const ABSENT = /INA219.*0x40/;
 
 function open(prepare: (io: FakeI2cIo) => void = () => {}) {
-  const time = new HandTime();
+  const time = new FakeClock();
   const io = new FakeI2cIo(time);
   io.registers.set(0x02, volts(7.4));
   io.registers.set(0x01, 0);
@@ -193,7 +193,7 @@ describe('closing', () => {
 });
 
 it('a board without an I2C bus is reported immediately', () => {
-  const time = new HandTime();
+  const time = new FakeClock();
   const ports = { clock: time, makeTimer: time.makeTimer };
   const sensor = openIna219({ io: new FakeIo() }, BOARD, ports, () => {});
   expect(sensor.fault).toMatchInlineSnapshot(

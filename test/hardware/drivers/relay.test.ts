@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest';
 import type { RelayBoard } from '../../../hardware/board/board.ts';
 import { openRelay } from '../../../hardware/drivers/relay.ts';
 import { disposeBoard, makeBoard } from '../../../hardware/link/johnny-five-board.ts';
+import { FakeClock } from '../../support/clock.ts';
 import { FakeIo } from '../fake-io.ts';
-import { HandTime } from '../hand-time.ts';
 
 const BOARD: RelayBoard = {
   pin: 'D8',
@@ -13,7 +13,7 @@ const BOARD: RelayBoard = {
 };
 
 const open = async (board: RelayBoard = BOARD, prepare: (io: FakeIo) => void = () => {}) => {
-  const time = new HandTime();
+  const time = new FakeClock();
   const io = new FakeIo();
   prepare(io);
   const live = makeBoard(
@@ -21,7 +21,7 @@ const open = async (board: RelayBoard = BOARD, prepare: (io: FakeIo) => void = (
     () => {},
     (text) => expect.fail(text),
   );
-  await time.settle();
+  await time.flush();
   let changes = 0;
   const relay = openRelay(
     { board: live, io },
@@ -167,14 +167,14 @@ describe('a board on a slow connection', () => {
   }
 
   const slow = async () => {
-    const time = new HandTime();
+    const time = new FakeClock();
     const io = new SlowIo();
     const live = makeBoard(
       io,
       () => {},
       (text) => expect.fail(text),
     );
-    await time.settle();
+    await time.flush();
     const ports = { clock: time, makeTimer: time.makeTimer };
     return { time, io, relay: openRelay({ board: live, io }, BOARD, ports, () => {}) };
   };

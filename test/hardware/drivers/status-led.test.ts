@@ -7,12 +7,12 @@ import {
   ledAt,
 } from '../../../hardware/drivers/led-patterns.ts';
 import { openStatusLed } from '../../../hardware/drivers/status-led.ts';
+import { FakeClock } from '../../support/clock.ts';
 import { FakeIo } from '../fake-io.ts';
-import { HandTime } from '../hand-time.ts';
 
 /** What can be seen in so much time, a sign for each 50 ms. */
 const seen = async (pattern: LedPattern, forMs: number, lit: Level = 'high') => {
-  const time = new HandTime();
+  const time = new FakeClock();
   const io = new FakeIo();
   const led = openStatusLed(
     { io },
@@ -71,7 +71,7 @@ describe('patterns', () => {
 });
 
 test('setting the current pattern again does not restart it', async () => {
-  const time = new HandTime();
+  const time = new FakeClock();
   const io = new FakeIo();
   const led = openStatusLed(
     { io },

@@ -2,7 +2,7 @@ import five from 'johnny-five';
 import { afterEach, describe, expect, test } from 'vitest';
 import type { Level } from '../../../hardware/board/board.ts';
 import { GpioIo } from '../../../hardware/gpio/gpio-io.ts';
-import { HandTime } from '../hand-time.ts';
+import { FakeClock } from '../../support/clock.ts';
 import { openGpioWorld } from './open-world.ts';
 import type { GpioWorld } from './world.ts';
 
@@ -17,7 +17,7 @@ afterEach(() => {
 async function stage() {
   const gpiox = await openGpioWorld();
   worlds.push(gpiox);
-  const time = new HandTime();
+  const time = new FakeClock();
   const errors: string[] = [];
   const exits: (() => void)[] = [];
   const changes: (readonly [pin: number, level: Level | null])[] = [];

@@ -3,6 +3,8 @@
  * arm64/gpio-chip.c is preloaded (scripts/gpio-arm64), the real package runs on that chip.
  */
 
+// Loading it when a board is opened would take real time, while virtual time flies.
+import '../../../hardware/link/gpio-link.ts';
 import type { GpioWorld } from './world.ts';
 
 export async function openGpioWorld(): Promise<GpioWorld> {

@@ -6,11 +6,12 @@ import { openPadBody } from '../../../hardware/pad-body.ts';
 import type { PadReport } from '../../../src/roles/body.ts';
 import type { PadBody } from '../../../src/runtime/ports.ts';
 import type { PadUnderTest } from '../../contracts/pad-body.ts';
+import type { FakeClock } from '../../support/clock.ts';
 import { PAD_PI } from '../pad/boards.ts';
 import { PadWorld } from '../pad/stage.ts';
-import { ChipTime } from './chip-time.ts';
 import { openGpioWorld } from './open-world.ts';
 import type { GpioWorld } from './world.ts';
+import { clockOf } from './world.ts';
 
 export const RELAY = 17;
 export const PULSE = 23;
@@ -20,7 +21,7 @@ const CONTACT = 22;
 export interface GpioPad extends PadUnderTest {
   readonly gpio: GpioWorld;
   readonly hands: PadWorld;
-  readonly time: ChipTime;
+  readonly time: FakeClock;
   readonly notices: readonly string[];
   /** Each level that the pulsed pin was given, with its time. */
   readonly pulses: readonly { readonly level: string | null; readonly atMs: number }[];
@@ -32,7 +33,7 @@ export async function openGpioPad(
   prepare: (gpio: GpioWorld) => void = () => {},
 ): Promise<GpioPad> {
   const gpio = await openGpioWorld();
-  const time = new ChipTime(gpio);
+  const time = clockOf(gpio);
   const world = new PadWorld(time, gpio, { relay: RELAY, feedback: FEEDBACK, contact: CONTACT });
   const pulses: { level: string | null; atMs: number }[] = [];
   gpio.onPin = (pin, level) => {

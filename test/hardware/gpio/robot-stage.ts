@@ -14,10 +14,11 @@ import { RandomStream } from '../../../sim/world/random-stream.ts';
 import type { BodyReport } from '../../../src/roles/body.ts';
 import type { Body } from '../../../src/runtime/ports.ts';
 import type { BodyUnderTest } from '../../contracts/body.ts';
+import type { FakeClock } from '../../support/clock.ts';
 import { shippedBoard } from '../robot/stage.ts';
-import { ChipTime } from './chip-time.ts';
 import { openGpioWorld } from './open-world.ts';
 import type { GpioWorld } from './world.ts';
+import { clockOf } from './world.ts';
 
 const TICK_MS = 4;
 /** The last bits of an INA219 are never at rest. */
@@ -30,7 +31,7 @@ const DRIVE_MS = 2000;
 
 export class RobotOnGpio {
   readonly gpio: GpioWorld;
-  readonly time: ChipTime;
+  readonly time: FakeClock;
   readonly board = shippedBoard('robot-pi');
   readonly reports: BodyReport[] = [];
   readonly notices: string[] = [];
@@ -50,7 +51,7 @@ export class RobotOnGpio {
   private constructor(gpio: GpioWorld, batteryPercent: number) {
     const { board } = this;
     this.gpio = gpio;
-    this.time = new ChipTime(gpio);
+    this.time = clockOf(gpio);
     this.world = new World({
       robots: [
         {

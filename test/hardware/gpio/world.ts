@@ -2,6 +2,7 @@
 
 import type { Level } from '../../../hardware/board/board.ts';
 import type { GpioBinding } from '../../../hardware/gpio/binding.ts';
+import { FakeClock, passIo } from '../../support/clock.ts';
 
 export interface GpioWorld {
   readonly binding: GpioBinding;
@@ -22,4 +23,13 @@ export interface GpioWorld {
   level(pin: number): Level | null;
   /** Nothing of it is left for the next test. */
   dispose(): void;
+}
+
+/** The edges of a preloaded chip come through a thread in real time, so the clock waits for them. */
+export function clockOf(world: GpioWorld): FakeClock {
+  return new FakeClock(() =>
+    passIo()
+      .then(() => world.arrived())
+      .then(passIo),
+  );
 }

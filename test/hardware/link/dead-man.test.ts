@@ -6,8 +6,8 @@ import {
   queryFrame,
   readState,
 } from '../../../hardware/link/dead-man-frames.ts';
+import { FakeClock } from '../../support/clock.ts';
 import { FakeIo } from '../fake-io.ts';
-import { HandTime } from '../hand-time.ts';
 
 describe('frames', () => {
   test('numbers are encoded in 14 bits, low 7 bits first, and clamped', () => {
@@ -62,11 +62,11 @@ describe('the firmware', () => {
     timeoutMs: 2000,
   });
 
-  const open = (send: (frame: readonly number[]) => void = () => {}, clock = new HandTime()) =>
+  const open = (send: (frame: readonly number[]) => void = () => {}, clock = new FakeClock()) =>
     new FirmwareDeadMan(2000, 0, { clock, send, onRevoked() {} });
 
   test('a grant lapses by the clock of the host, at the timeout at the latest', async () => {
-    const time = new HandTime();
+    const time = new FakeClock();
     const deadMan = open(undefined, time);
     deadMan.grant(16_383);
     await time.pass(1999);
@@ -124,7 +124,7 @@ describe('the firmware', () => {
 
 describe('pulses', () => {
   const open = () => {
-    const time = new HandTime();
+    const time = new FakeClock();
     const io = new FakeIo('GPIO');
     const edgesMs: number[] = [];
     io.onPin = (pin) => pin === 23 && edgesMs.push(time.nowMs());

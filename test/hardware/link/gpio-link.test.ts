@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import type { LinkPlan, LiveBoard } from '../../../hardware/link/board-link.ts';
 import type { Io } from '../../../hardware/link/io.ts';
 import { openBoardLink } from '../../../hardware/link/open.ts';
+import { FakeClock } from '../../support/clock.ts';
 import { FakeIo } from '../fake-io.ts';
-import { HandTime } from '../hand-time.ts';
 
 const PULSE: LinkPlan = {
   model: 'pi',
@@ -12,7 +12,7 @@ const PULSE: LinkPlan = {
 };
 
 const open = async (openGpio: () => Promise<Io>, plan = PULSE) => {
-  const time = new HandTime();
+  const time = new FakeClock();
   const ups: LiveBoard[] = [];
   const downs: string[] = [];
   const notices: string[] = [];

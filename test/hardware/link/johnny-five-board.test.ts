@@ -1,9 +1,9 @@
 import five, { type Board } from 'johnny-five';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { disposeBoard, makeBoard } from '../../../hardware/link/johnny-five-board.ts';
+import { FakeClock } from '../../support/clock.ts';
 import { countTimers } from '../../support/timers.ts';
 import { FakeIo } from '../fake-io.ts';
-import { HandTime } from '../hand-time.ts';
 
 const cache = () => (five.Board as unknown as { cache: Board[] }).cache;
 
@@ -18,7 +18,7 @@ const open = async () => {
     (text) => expect.fail(text),
   );
   expect(ready).toBe(0);
-  await new HandTime().settle();
+  await new FakeClock().flush();
   expect(ready).toBe(1);
   return { io, board };
 };
@@ -53,7 +53,7 @@ test('johnny-five keeps no reference to a discarded board, and writes to it are 
   // Who is told of the loss may still switch off.
   relay.open();
   expect(io.writes.at(-1)).toEqual({ pin: 8, value: 0 });
-  await new HandTime().settle();
+  await new FakeClock().flush();
   expect(cache()).toHaveLength(held - 1);
   expect(relay.io).not.toBe(io);
   expect(relay.board).not.toBe(board);

@@ -8,8 +8,8 @@ import type {
   LiveBoard,
 } from '../../../hardware/link/board-link.ts';
 import { openBoardLink } from '../../../hardware/link/open.ts';
+import { FakeClock } from '../../support/clock.ts';
 import { FakeArduino, type FakeArduinoOptions, ROOST } from '../fake-arduino.ts';
-import { HandTime } from '../hand-time.ts';
 
 export const PORT = '/dev/ttyACM0';
 
@@ -22,7 +22,7 @@ export const GUARDED: LinkPlan = {
 export const UNGUARDED: LinkPlan = { model: 'uno', deadMan: { kind: 'none' }, guarded: [] };
 
 interface Stage {
-  readonly time: HandTime;
+  readonly time: FakeClock;
   readonly arduino: FakeArduino;
   readonly link: BoardLink;
   readonly ups: LiveBoard[];
@@ -37,7 +37,7 @@ export async function openStage(
   options: FakeArduinoOptions = ROOST,
   prepare: (arduino: FakeArduino) => void = () => {},
 ): Promise<Stage> {
-  const time = HandTime.withoutIo();
+  const time = FakeClock.withoutIo();
   const arduino = new FakeArduino(time, options);
   prepare(arduino);
   const ups: LiveBoard[] = [];

@@ -1,13 +1,13 @@
 import { openVirtualPad } from '../../../hardware/virtual.ts';
 import { padBodyContract } from '../../contracts/pad-body.ts';
 import { inCampaign } from '../../support/campaign.ts';
-import { HandTime } from '../hand-time.ts';
+import { FakeClock } from '../../support/clock.ts';
 import { openArduinoPad, openEmulatedPad, openGpioPad } from './stage.ts';
 
 padBodyContract(
   'the virtual pad',
   async () => {
-    const time = HandTime.withoutIo();
+    const time = FakeClock.withoutIo();
     return {
       body: openVirtualPad(),
       clock: time,

@@ -4,8 +4,8 @@ import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { PadBoard } from '../../../hardware/board/board.ts';
 import { SYSTEM_HWMON } from '../../../hardware/drivers/hwmon.ts';
 import { openPadBody } from '../../../hardware/pad-body.ts';
+import { FakeClock } from '../../support/clock.ts';
 import { FakeI2cIo } from '../fake-i2c.ts';
-import { HandTime } from '../hand-time.ts';
 import { PAD_PI, PAD_UNO } from './boards.ts';
 import { openArduinoPad, PadWorld } from './stage.ts';
 
@@ -17,7 +17,7 @@ const SENSORS = {
 
 /** A pad that is charging a robot. The same current shows on the I2C bus and in hwmon's files. */
 async function chargingPad(current: PadBoard['current']) {
-  const time = new HandTime();
+  const time = new FakeClock();
   const io = new FakeI2cIo(time);
   const world = new PadWorld(time, io, { relay: 17, feedback: 27, contact: 22 });
   let milliamps = 0;

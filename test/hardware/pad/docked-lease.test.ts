@@ -5,13 +5,13 @@ import { OwnPad } from '../../../hardware/program/own-pad.ts';
 import type { PadReport } from '../../../src/roles/body.ts';
 import { WAKE_MS } from '../../../src/roles/pad/pad.ts';
 import type { PadUnderTest } from '../../contracts/pad-body.ts';
+import { FakeClock } from '../../support/clock.ts';
 import { ControlledPad, TIMING } from '../controlled-pad.ts';
-import { HandTime } from '../hand-time.ts';
 import { openArduinoPad, openGpioPad } from './stage.ts';
 
 /** The body of pad programs and of the library. Its relay obeys nothing but `forMs`. */
 async function openOwnPad(): Promise<PadUnderTest> {
-  const time = HandTime.withoutIo();
+  const time = FakeClock.withoutIo();
   const reports: PadReport[] = [];
   const relayChanges: { closed: boolean; atMs: number }[] = [];
   const relayClosed = () => relayChanges.at(-1)?.closed ?? false;

@@ -8,9 +8,9 @@ import type { PadCommand, PadReport } from '../../../src/roles/body.ts';
 import type { PadBody } from '../../../src/runtime/ports.ts';
 import type { PadHands, PadUnderTest } from '../../contracts/pad-body.ts';
 import { type EmulatedPort, emulatedPort } from '../../sim/emulators/board/mcu/port.ts';
+import { FakeClock } from '../../support/clock.ts';
 import { FakeArduino, type FakeArduinoOptions, ROOST } from '../fake-arduino.ts';
 import { FakeIo } from '../fake-io.ts';
-import { HandTime } from '../hand-time.ts';
 import { PAD_PI, PAD_UNO } from './boards.ts';
 
 const RELAY_MS = 8;
@@ -32,7 +32,7 @@ export class PadWorld implements PadHands {
   /** What flows while the relay is closed. */
   loadAmps = 1;
   onAmps: (amps: number) => void = () => {};
-  private readonly time: HandTime;
+  private readonly time: FakeClock;
   private readonly pins: Pins;
   private readonly at: {
     readonly relay: number;
@@ -42,7 +42,7 @@ export class PadWorld implements PadHands {
   private isPulled = false;
   private areClosed = false;
 
-  constructor(time: HandTime, pins: Pins, at: PadWorld['at']) {
+  constructor(time: FakeClock, pins: Pins, at: PadWorld['at']) {
     this.time = time;
     this.pins = pins;
     this.at = at;
@@ -81,7 +81,7 @@ export class PadWorld implements PadHands {
 
 interface PadStage extends PadUnderTest {
   readonly hands: PadWorld;
-  readonly time: HandTime;
+  readonly time: FakeClock;
   readonly notices: readonly string[];
   /** Power may flow for so long from now on. */
   on(forMs: number): void;
@@ -97,7 +97,7 @@ export async function openArduinoPad(
   options: FakeArduinoOptions = ROOST,
   prepare: (arduino: FakeArduino, world: PadWorld) => void = () => {},
 ): Promise<ArduinoStage> {
-  const time = HandTime.withoutIo();
+  const time = FakeClock.withoutIo();
   const arduino = new FakeArduino(time, options);
   const world = new PadWorld(time, arduino, { relay: 8, feedback: 9, contact: 2 });
   arduino.onPin = () => world.look();
@@ -115,7 +115,7 @@ export async function openArduinoPad(
 
 /** On the pins of this machine, which are fake. */
 export async function openGpioPad(board: PadBoard = PAD_PI): Promise<PadStage & { io: FakeIo }> {
-  const time = HandTime.withoutIo();
+  const time = FakeClock.withoutIo();
   const io = new FakeIo('GPIO');
   const world = new PadWorld(time, io, { relay: 17, feedback: 27, contact: 22 });
   io.onPin = () => world.look();
@@ -132,7 +132,7 @@ interface EmulatedStage extends PadStage {
 
 /** On the emulated Arduino with Roost's real firmware, in step with the time that is moved by hand. */
 export async function openEmulatedPad(board: PadBoard = PAD_UNO): Promise<EmulatedStage> {
-  const time = HandTime.withoutIo();
+  const time = FakeClock.withoutIo();
   const arduino = new Arduino({ hex: firmwareHex('roost') });
   const pins: Pins = {
     drive: (pin, level) => arduino.drive(`D${pin}`, level),
@@ -161,7 +161,7 @@ export async function openEmulatedPad(board: PadBoard = PAD_UNO): Promise<Emulat
 }
 
 async function openOn(
-  time: HandTime,
+  time: FakeClock,
   world: PadWorld,
   open: (ports: Parameters<typeof openPadBody>[2]) => Promise<PadBody>,
 ): Promise<PadStage> {
@@ -189,7 +189,7 @@ async function openOn(
   };
 }
 
-function command(body: PadBody, time: HandTime, forMs: number): void {
+function command(body: PadBody, time: FakeClock, forMs: number): void {
   const power: PadCommand = { do: 'power', on: true, untilMs: time.nowMs() + forMs };
   body.command(power);
 }

@@ -5,15 +5,15 @@ import type { PlugBoard } from '../../../hardware/plug/board.ts';
 import { type BrokerListener, openPlugPad } from '../../../hardware/plug/plug-pad.ts';
 import type { PadReport } from '../../../src/roles/body.ts';
 import type { PadUnderTest } from '../../contracts/pad-body.ts';
+import { FakeClock } from '../../support/clock.ts';
 import { RENEW_EVERY_MS, TIMING } from '../controlled-pad.ts';
-import { HandTime } from '../hand-time.ts';
 import { type PlugDouble, type PlugTime, Shelly, Tasmota } from './plug-double.ts';
 
 const PLUGS = { shelly: Shelly, tasmota: Tasmota } as const;
 
 export interface PlugStage extends PadUnderTest {
   readonly plug: PlugDouble;
-  readonly time: HandTime;
+  readonly time: FakeClock;
   /** All that was said to the plug. */
   readonly said: readonly string[];
   /** Nothing gets to the plug, and nothing back. */
@@ -33,7 +33,7 @@ export async function plugOnStage(
   prepare: (plug: PlugDouble) => void = () => {},
   more: Partial<PlugBoard> = {},
 ): Promise<PlugStage> {
-  const time = HandTime.withoutIo();
+  const time = FakeClock.withoutIo();
   const plug = new (PLUGS[make] as new (time: PlugTime) => PlugDouble)({
     clock: time,
     makeTimer: time.makeTimer,

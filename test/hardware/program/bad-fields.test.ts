@@ -8,10 +8,10 @@ import { STALE_AFTER_POLLS, StaleField } from '../../../hardware/program/program
 import { parsePadReport, parseRobotReport } from '../../../hardware/program/read-report.ts';
 import { BAD_FIELD_GRACE_MS } from '../../../hardware/program/reported.ts';
 import type { BodyReport, PadReport } from '../../../src/roles/body.ts';
-import { HandTime } from '../hand-time.ts';
+import { FakeClock } from '../../support/clock.ts';
 
 function robot() {
-  const time = new HandTime();
+  const time = new FakeClock();
   const reports: BodyReport[] = [];
   const body = new OwnRobot(
     {
@@ -32,7 +32,7 @@ function robot() {
 }
 
 function pad() {
-  const time = new HandTime();
+  const time = new FakeClock();
   const reports: PadReport[] = [];
   const orders: PadOrder[] = [];
   const body = new OwnPad(

@@ -7,9 +7,9 @@ import { OwnRobot } from '../../../hardware/program/own-robot.ts';
 import { readRobotLine } from '../../../hardware/program/read-report.ts';
 import { Session } from '../../../hardware/program/session.ts';
 import { OFF_PAD_MEMORY } from '../../contracts/supervision/world.ts';
-import { HandTime } from '../hand-time.ts';
+import { FakeClock } from '../../support/clock.ts';
 
-function openBody(time: HandTime, send: (order: RobotOrder) => void = () => {}): OwnRobot {
+function openBody(time: FakeClock, send: (order: RobotOrder) => void = () => {}): OwnRobot {
   const ports = {
     ...{ clock: time, makeTimer: time.makeTimer, pads: ['p1'], memory: OFF_PAD_MEMORY },
     ...{ leaveMs: null, maxLeaveMs: 5000, onReport() {} },
@@ -19,7 +19,7 @@ function openBody(time: HandTime, send: (order: RobotOrder) => void = () => {}):
 
 /** Each returns a function that reports, and collects the warnings. */
 const ADAPTERS = {
-  lines(time: HandTime, warnings: string[]) {
+  lines(time: FakeClock, warnings: string[]) {
     const body = openBody(time);
     const session = new Session<RobotOrder, RobotFields>(
       readRobotLine,
@@ -33,7 +33,7 @@ const ADAPTERS = {
     const report = (values: object) => session.hear(Buffer.from(`${JSON.stringify(values)}\n`));
     return { body, report };
   },
-  library(time: HandTime, warnings: string[]) {
+  library(time: FakeClock, warnings: string[]) {
     const robot = new Robot(undefined, (text) => warnings.push(text));
     const body = robot.createBody((send) => openBody(time, send));
     const { report } = robot.joined({ ended: new Promise(() => {}), close: async () => {} });
@@ -46,7 +46,7 @@ const jobOf = (body: OwnRobot) => [body.report().activity, body.report().needPer
 for (const [name, open] of Object.entries(ADAPTERS)) {
   test(`${name}: each key keeps its value until it is reported again`, () => {
     const warnings: string[] = [];
-    const { body, report } = open(new HandTime(), warnings);
+    const { body, report } = open(new FakeClock(), warnings);
     const after = (values: object) => {
       report(values);
       return jobOf(body);
@@ -61,7 +61,7 @@ for (const [name, open] of Object.entries(ADAPTERS)) {
 
   test(`${name}: roostGauge states the gauge, and an invalid one counts as null`, () => {
     const warnings: string[] = [];
-    const { body, report } = open(new HandTime(), warnings);
+    const { body, report } = open(new FakeClock(), warnings);
     const gauges = [' Voltage', null, 'fuel', 'adc'].map((roostGauge) => {
       report({ place: 'away', roostGauge });
       return body.report().gauge;
@@ -71,7 +71,7 @@ for (const [name, open] of Object.entries(ADAPTERS)) {
   });
 
   test(`${name}: an invalid paused counts as null, with one warning and no alarm`, async () => {
-    const time = new HandTime();
+    const time = new FakeClock();
     const warnings: string[] = [];
     const { body, report } = open(time, warnings);
     for (const paused of [true, 'by Roost', { since: 3 }]) report({ place: 'docked', paused });
@@ -87,7 +87,7 @@ for (const [name, open] of Object.entries(ADAPTERS)) {
     { activity: { task: 1 }, need: 0.6 },
     { activity: ['idle'], need: 250 },
   ])(`${name}: %j counts as null, with one warning per key and no alarm`, async (values) => {
-    const time = new HandTime();
+    const time = new FakeClock();
     const warnings: string[] = [];
     const { body, report } = open(time, warnings);
     report({ place: 'away', battery: 50, activity: 'idle', need: 60 });
@@ -104,14 +104,14 @@ for (const [name, open] of Object.entries(ADAPTERS)) {
 }
 
 test("a logger's line with a key of the same name leaves the job unchanged", () => {
-  const { body, report } = ADAPTERS.lines(new HandTime(), []);
+  const { body, report } = ADAPTERS.lines(new FakeClock(), []);
   report({ place: 'away', activity: 'busy' });
   report({ level: 'info', activity: 'planning' });
   expect(body.report().activity).toBe('busy');
 });
 
 test('the job of a hung program is suspended, and that of an exited one is forgotten', () => {
-  const body = openBody(new HandTime());
+  const body = openBody(new FakeClock());
   body.hear({ place: 'away', activity: 'busy', need: 60 });
   body.lost('the program does not answer', 'hung');
   expect(jobOf(body)).toEqual([undefined, undefined]);

@@ -4,11 +4,11 @@ import { expect, test } from 'vitest';
 import type { RobotFields } from '../../../hardware/program/messages.ts';
 import { OwnRobot } from '../../../hardware/program/own-robot.ts';
 import { OFF_PAD_MEMORY } from '../../contracts/supervision/world.ts';
-import { HandTime } from '../hand-time.ts';
+import { FakeClock } from '../../support/clock.ts';
 
 /** Plays reports, and `approach` commands to p1. */
 async function after(...steps: (RobotFields | 'approach')[]) {
-  const time = new HandTime();
+  const time = new FakeClock();
   const warnings: string[] = [];
   const robot = new OwnRobot(
     {

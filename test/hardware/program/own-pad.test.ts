@@ -4,14 +4,14 @@ import { expect, test } from 'vitest';
 import type { PadOrder } from '../../../hardware/program/messages.ts';
 import { OwnPad } from '../../../hardware/program/own-pad.ts';
 import type { PadReport } from '../../../src/roles/body.ts';
-import { HandTime } from '../hand-time.ts';
+import { FakeClock } from '../../support/clock.ts';
 
 const OFF = { do: 'power', on: false };
 const LEASE_MS = 10_000;
 
 /** A pad that has just switched on for a docked robot. */
 async function chargingPad() {
-  const time = new HandTime();
+  const time = new FakeClock();
   const orders: PadOrder[] = [];
   const reports: PadReport[] = [];
   const pad = new OwnPad(

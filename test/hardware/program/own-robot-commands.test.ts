@@ -3,12 +3,12 @@
 import { expect, test } from 'vitest';
 import { OwnRobot } from '../../../hardware/program/own-robot.ts';
 import type { BodyCommand } from '../../../src/roles/body.ts';
-import { HandTime } from '../hand-time.ts';
+import { FakeClock } from '../../support/clock.ts';
 
 const APPROACH: BodyCommand = { do: 'approach', pad: 0 };
 
 async function workingRobot() {
-  const time = new HandTime();
+  const time = new FakeClock();
   const orders: string[] = [];
   const saved: number[] = [];
   const robot = new OwnRobot(

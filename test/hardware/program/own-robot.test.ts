@@ -4,13 +4,13 @@ import { describe, expect, test } from 'vitest';
 import type { RobotFields } from '../../../hardware/program/messages.ts';
 import { OwnRobot } from '../../../hardware/program/own-robot.ts';
 import type { BodyReport } from '../../../src/roles/body.ts';
-import { HandTime } from '../hand-time.ts';
+import { FakeClock } from '../../support/clock.ts';
 
 function robot(
   options: { wasAtPad?: boolean; saved?: number; leaveMs?: number; saveMs?: number } = {},
 ) {
   const byte = options.wasAtPad === undefined ? options.saved : Number(options.wasAtPad);
-  const time = new HandTime();
+  const time = new FakeClock();
   const orders: string[] = [];
   const saved: number[] = [];
   const reports: BodyReport[] = [];

@@ -9,15 +9,15 @@ import type { ProgramConnection } from '../../../hardware/program/link.ts';
 import type { BadField, RobotFields, RobotOrder } from '../../../hardware/program/messages.ts';
 import { Program, STALE_AFTER_POLLS } from '../../../hardware/program/program.ts';
 import { readRobotLine } from '../../../hardware/program/read-report.ts';
+import { FakeClock } from '../../support/clock.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { until } from '../../support/until.ts';
-import { HandTime } from '../hand-time.ts';
 
 const folder = scratchFolder();
 
 /** The clock stands still unless the test moves it, so a slow process misses no deadline. */
 async function open(connection: ProgramConnection) {
-  const time = new HandTime();
+  const time = new FakeClock();
   const reported: string[] = [];
   const log: string[] = [];
   const heard: RobotFields[] = [];
@@ -83,7 +83,7 @@ test('a program that exits is restarted with a growing backoff', async () => {
   for (let starts = 1; starts <= 6; starts += 1) {
     await until('the program has ended', () => reported.length >= starts);
     const endedMs = time.nowMs();
-    await time.ringNext();
+    await time.fireNext();
     waitsMs.push(time.nowMs() - endedMs);
   }
   expect(waitsMs).toEqual([250, 500, 1000, 2000, 4000, 8000]);
@@ -120,10 +120,10 @@ test('a hung program is killed with its child processes, and restarted', async (
   const pid = Number(readFileSync(child, 'utf8'));
   await until('it has answered', () => heard.length > 0);
   await time.until('it is taken for hung', () => reported.length > 0);
-  await time.ringNext();
+  await time.fireNext();
   await until('it has been ended', () => reported.length > 1);
   await until('its child has ended', () => /^[ZX-]$/.test(stateOf(pid)));
-  await time.ringNext();
+  await time.fireNext();
   await until('it has answered again', () => heard.length > 1);
   await close();
   expect(reported).toMatchInlineSnapshot(`
@@ -147,7 +147,7 @@ test('a program that responds soon after it was considered hung is not killed', 
   writeFileSync(gate, '');
   for (let answers = 2; answers < 10; answers += 1) {
     await until('it has answered again', () => heard.length >= answers);
-    await time.ringNext();
+    await time.fireNext();
   }
   await close();
   expect(reported).toHaveLength(1);

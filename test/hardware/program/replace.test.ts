@@ -6,9 +6,9 @@ import { expect, onTestFinished, test } from 'vitest';
 import { openProgramPad } from '../../../hardware/program/program-pad.ts';
 import { FINISH_MOVE_MS, openProgramRobot } from '../../../hardware/program/program-robot.ts';
 import { START_WITHIN_MS } from '../../../src/roles/index.ts';
+import { FakeClock } from '../../support/clock.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { until } from '../../support/until.ts';
-import { HandTime } from '../hand-time.ts';
 
 const scratch = scratchFolder();
 const SILENT = 'cat >/dev/null';
@@ -27,7 +27,7 @@ async function setUp<B extends { close(): Promise<void>; replaceProgram(): Promi
   ) => Promise<B>,
   first: string,
 ) {
-  const [time, folder] = [new HandTime(), mkdtempSync(join(scratch, 'program-'))];
+  const [time, folder] = [new FakeClock(), mkdtempSync(join(scratch, 'program-'))];
   const write = (name: string, text: string) => writeFileSync(join(folder, name), text);
   const [output, faults]: [string[], unknown[]] = [[], []];
   write('a.sh', first);

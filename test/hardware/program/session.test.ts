@@ -11,10 +11,10 @@ import {
   Session,
 } from '../../../hardware/program/session.ts';
 import { START_WITHIN_MS } from '../../../src/roles/index.ts';
-import { HandTime } from '../hand-time.ts';
+import { FakeClock } from '../../support/clock.ts';
 
 function talk() {
-  const time = new HandTime();
+  const time = new FakeClock();
   const written: string[] = [];
   const heard: RobotFields[] = [];
   const reported: string[] = [];

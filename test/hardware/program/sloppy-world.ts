@@ -9,9 +9,9 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { expect, onTestFinished } from 'vitest';
 import { openProgramRobot } from '../../../hardware/program/program-robot.ts';
 import { play } from '../../contracts/supervision/suite.ts';
-import { MINUTE_MS, SECOND_MS } from '../../contracts/supervision/time.ts';
 import { OFF_PAD_MEMORY, type OpenWorld } from '../../contracts/supervision/world.ts';
 import { type HabitName, type Pace, SloppyRobot } from '../../released/programs/sloppy.ts';
+import { MINUTE_MS, SECOND_MS } from '../../support/clock.ts';
 import { until } from '../../support/until.ts';
 
 const LEAVE_MS = 25 * SECOND_MS;

@@ -6,14 +6,14 @@ import { connect } from 'node:net';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { SocketLink } from '../../../hardware/program/socket-link.ts';
+import { FakeClock } from '../../support/clock.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { until } from '../../support/until.ts';
-import { HandTime } from '../hand-time.ts';
 
 const folder = scratchFolder();
 
 async function openLink(path: string, group?: string) {
-  const time = new HandTime();
+  const time = new FakeClock();
   const events: string[] = [];
   const link = await SocketLink.open(
     path,

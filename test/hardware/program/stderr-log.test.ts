@@ -8,14 +8,14 @@ import {
   MAX_LINES_PER_WINDOW,
   StderrLog,
 } from '../../../hardware/program/stderr-log.ts';
+import { FakeClock } from '../../support/clock.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { until } from '../../support/until.ts';
-import { HandTime } from '../hand-time.ts';
 
 const folder = scratchFolder();
 
 function setUp() {
-  const time = new HandTime();
+  const time = new FakeClock();
   const lines: string[] = [];
   const notices: string[] = [];
   const ports = {

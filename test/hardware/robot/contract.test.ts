@@ -1,11 +1,11 @@
 import { openVirtualBody } from '../../../hardware/virtual.ts';
 import type { BodyReport } from '../../../src/roles/body.ts';
 import { bodyContract } from '../../contracts/body.ts';
-import { HandTime } from '../hand-time.ts';
+import { FakeClock } from '../../support/clock.ts';
 import { bodyOnStage, shippedBoard } from './stage.ts';
 
 bodyContract('a virtual body', async (batteryPercent) => {
-  const time = HandTime.withoutIo();
+  const time = FakeClock.withoutIo();
   const reports: BodyReport[] = [];
   const options = { speed: 12, batteryPercent, requestBelow: 35, chargeTo: 90 };
   const body = openVirtualBody(options, time, time.makeTimer, (report) => reports.push(report));

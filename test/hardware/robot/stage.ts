@@ -25,9 +25,9 @@ import type { BodyReport } from '../../../src/roles/body.ts';
 import type { Body } from '../../../src/runtime/ports.ts';
 import type { BodyUnderTest } from '../../contracts/body.ts';
 import { type EmulatedPort, emulatedPort } from '../../sim/emulators/board/mcu/port.ts';
+import { FakeClock } from '../../support/clock.ts';
 import { FakeIo } from '../fake-io.ts';
 import { FakeGpiox } from '../gpio/fake-gpiox.ts';
-import { HandTime } from '../hand-time.ts';
 
 // The link loads these when it is opened, which takes time of the machine, and time by hand would run away.
 await import('../../../hardware/link/gpio-link.ts');
@@ -58,7 +58,7 @@ export function shippedBoard(name: string): RobotBoard {
 }
 
 export class RobotStage {
-  readonly time = HandTime.withoutIo();
+  readonly time = FakeClock.withoutIo();
   readonly roster: EmulatorSetup;
   readonly robot: Robot;
   readonly reports: BodyReport[] = [];

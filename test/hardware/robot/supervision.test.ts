@@ -2,9 +2,9 @@ import { describe, expect, test } from 'vitest';
 import { charges, LOW_PERCENT, standsStill } from '../../contracts/supervision/scenario.ts';
 import { play, supervisionContract } from '../../contracts/supervision/suite.ts';
 import type { Swarm } from '../../contracts/supervision/swarm.ts';
-import { MINUTE_MS, SECOND_MS } from '../../contracts/supervision/time.ts';
 import { openArduinoWorld } from '../../contracts/supervision/worlds/arduino.ts';
 import { openVirtualWorld } from '../../contracts/supervision/worlds/virtual.ts';
+import { MINUTE_MS, SECOND_MS } from '../../support/clock.ts';
 
 supervisionContract('virtual', openVirtualWorld);
 supervisionContract('Arduino', openArduinoWorld);

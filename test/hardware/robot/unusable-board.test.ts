@@ -3,14 +3,14 @@
 import { expect, it } from 'vitest';
 import { openRobotBody } from '../../../hardware/robot-body.ts';
 import type { BodyReport } from '../../../src/roles/body.ts';
+import { FakeClock } from '../../support/clock.ts';
 import { FakeArduino, STANDARD } from '../fake-arduino.ts';
-import { HandTime } from '../hand-time.ts';
 import { shippedBoard } from './stage.ts';
 
 const GUARDED = shippedBoard('robot-uno-ina219');
 
 it('a silent board is a fault after the startup timeout, and later gets a hint', async () => {
-  const time = new HandTime();
+  const time = new FakeClock();
   const arduino = new FakeArduino(time, STANDARD);
   arduino.hang();
   const reports: BodyReport[] = [];
@@ -43,7 +43,7 @@ it('a silent board is a fault after the startup timeout, and later gets a hint',
 });
 
 it('a firmware without the required dead-man switch is a fault that names both firmwares', async () => {
-  const time = new HandTime();
+  const time = new FakeClock();
   const arduino = new FakeArduino(time, STANDARD);
   const opening = openRobotBody({ kind: 'firmata', port: '/dev/ttyACM0' }, GUARDED, {
     clock: time,

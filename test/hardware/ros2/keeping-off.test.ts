@@ -3,8 +3,8 @@ import type { BodyReport } from '../../../src/roles/index.ts';
 import { charges, LOW_PERCENT } from '../../contracts/supervision/scenario.ts';
 import { play } from '../../contracts/supervision/suite.ts';
 import type { Swarm } from '../../contracts/supervision/swarm.ts';
-import { MINUTE_MS } from '../../contracts/supervision/time.ts';
 import { ros2World } from '../../contracts/supervision/worlds/ros2.ts';
+import { MINUTE_MS } from '../../support/clock.ts';
 
 test.each([
   ['charging-off-dock', false],

@@ -3,7 +3,7 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { openRos2Body } from '../../../hardware/ros2/ros2-body.ts';
 import type { SocketListener } from '../../../hardware/ros2/rosbridge.ts';
-import { HandTime } from '../hand-time.ts';
+import { FakeClock } from '../../support/clock.ts';
 import { BOARD } from './stage.ts';
 
 const SUCCEEDED = { result: true, status: 4, values: {} };
@@ -22,7 +22,7 @@ interface Sent {
 
 /** The test plays rosbridge, which answers only service calls by itself: Nav2 claims to be active, and cancellations time out. */
 async function openRobot(start: 'away' | 'docked') {
-  const time = HandTime.withoutIo();
+  const time = FakeClock.withoutIo();
   const sent: Sent[] = [];
   const saved: number[] = [];
   const listeners: SocketListener[] = [];

@@ -8,9 +8,9 @@ import { loadSwarm } from '../../../firmware/config/load.ts';
 import type { Timers } from '../../../firmware/platform/timer.ts';
 import type { BodyReport } from '../../../src/roles/body.ts';
 import type { Timer } from '../../../src/runtime/ports.ts';
+import { FakeClock } from '../../support/clock.ts';
 import { freePort } from '../../support/free-port.ts';
 import { scratchFolder } from '../../support/scratch.ts';
-import { HandTime } from '../hand-time.ts';
 import { Nav2Robot } from './nav2-robot.ts';
 import { serveRobot } from './serve-robot.ts';
 
@@ -25,7 +25,7 @@ async function stage() {
     `swarm: s\nzone: z\nkey: { file: k }\nradio: { mqtt: "mqtt://localhost:1" }\ntiming: { leaseMs: 25000 }\n` +
       `robots: [{ id: r1, board: { ros2: "ws://127.0.0.1:${port}", docks: { p1: north } } }]\npads: [{ id: p1, board: virtual }]\n`,
   );
-  const clock = new HandTime();
+  const clock = new FakeClock();
   const { makeTimer } = clock;
   const timers: Timers = {
     setTimeout(callback, delayMs) {

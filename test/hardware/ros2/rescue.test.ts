@@ -2,8 +2,8 @@
 
 import { describe, expect, test } from 'vitest';
 import { charges } from '../../contracts/supervision/scenario.ts';
-import { MINUTE_MS } from '../../contracts/supervision/time.ts';
 import { sampled } from '../../support/campaign.ts';
+import { MINUTE_MS } from '../../support/clock.ts';
 import { shareDock } from './shared-dock.ts';
 import { actions, DOCK_POSE, dock, MODELS, openStage, reach, type Stage } from './stage.ts';
 import { TurtleBot4 } from './turtlebot4.ts';

@@ -6,7 +6,7 @@ import { openRos2Body } from '../../../hardware/ros2/ros2-body.ts';
 import type { Socket } from '../../../hardware/ros2/rosbridge.ts';
 import type { BodyReport, DockState } from '../../../src/roles/body.ts';
 import type { BodyUnderTest } from '../../contracts/body.ts';
-import { HandTime } from '../hand-time.ts';
+import { FakeClock } from '../../support/clock.ts';
 import { Nav2Robot, type Nav2RobotOptions } from './nav2-robot.ts';
 import { TurtleBot4 } from './turtlebot4.ts';
 
@@ -29,7 +29,7 @@ export interface StageOptions extends Partial<Omit<Nav2RobotOptions, 'clock' | '
 
 export interface Stage extends BodyUnderTest {
   readonly robot: Nav2Robot;
-  readonly time: HandTime;
+  readonly time: FakeClock;
   /** What was saved, each time. */
   readonly saved: number[];
   /** Where it said that it is. */
@@ -76,7 +76,7 @@ export async function robotOnStage({
   Robot = Nav2Robot,
   ...of
 }: StageOptions = {}): Promise<Stage> {
-  const time = after?.time ?? HandTime.withoutIo();
+  const time = after?.time ?? FakeClock.withoutIo();
   const { makeTimer } = time;
   const robot = after?.robot ?? new Robot({ clock: time, makeTimer, batteryPercent: 50, ...of });
   prepare?.(robot);
@@ -132,7 +132,7 @@ export async function robotOnStage({
     async kill() {
       // The sockets close first, so nothing that the body sends while it closes arrives.
       for (const socket of sockets) socket.close();
-      await Promise.all([(await opened).close(), time.settle()]);
+      await Promise.all([(await opened).close(), time.flush()]);
     },
     async end() {
       robot.end();

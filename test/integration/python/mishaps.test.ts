@@ -5,9 +5,9 @@ import { charges, LOW_PERCENT, works } from '../../contracts/supervision/scenari
 import type { Situation } from '../../contracts/supervision/situations.ts';
 import { play, supervisionContract } from '../../contracts/supervision/suite.ts';
 import type { Swarm } from '../../contracts/supervision/swarm.ts';
-import { MINUTE_MS, SECOND_MS } from '../../contracts/supervision/time.ts';
 import type { Defects } from '../../contracts/supervision/world.ts';
 import { type Mishaps, pythonWorld } from '../../contracts/supervision/worlds/python.ts';
+import { MINUTE_MS, SECOND_MS } from '../../support/clock.ts';
 
 const FUNCTIONS = [
   'dock',

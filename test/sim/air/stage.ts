@@ -1,4 +1,5 @@
-/** A stage for the air: a timeline that is a sorted list, a fate from a seed, and a log of all that happens. */
+/** A stage for the air: a schedule, decisions from a seed, and a log of all that happens. */
+
 import { Air } from '../../../sim/air/air.ts';
 import type { DecisionSource, FrameFault } from '../../../sim/air/decisions.ts';
 import type { Impairments } from '../../../sim/air/impairments.ts';
@@ -8,25 +9,18 @@ import type {
   Transmission,
   UnsentReason,
 } from '../../../sim/air/transmission.ts';
+import { Schedule } from '../../../sim/world/schedule.ts';
 import type { RadioProfile, SharedProfile } from '../../../src/radio/profile.ts';
-import type { Timeline } from '../../../src/radio/timeline.ts';
 
-class ListTimeline implements Timeline {
-  nowMs = 0;
-  private readonly due: { atMs: number; act: () => void }[] = [];
-
-  at(atMs: number, act: () => void): void {
-    const later = this.due.findIndex((entry) => entry.atMs > atMs);
-    this.due.splice(later < 0 ? this.due.length : later, 0, { atMs, act });
-  }
-
-  run(untilMs = Number.POSITIVE_INFINITY): void {
-    while (this.due.length > 0 && this.due[0]!.atMs <= untilMs) {
-      const { atMs, act } = this.due.shift()!;
-      this.nowMs = atMs;
-      act();
-    }
-    if (Number.isFinite(untilMs)) this.nowMs = untilMs;
+class AirSchedule extends Schedule {
+  /** Without a limit, time stops at the last event. */
+  override run(untilMs = Number.POSITIVE_INFINITY): void {
+    let lastMs = this.nowMs;
+    super.run(untilMs, () => {
+      lastMs = this.nowMs;
+      return false;
+    });
+    if (!Number.isFinite(untilMs)) this.nowMs = lastMs;
   }
 }
 
@@ -79,7 +73,7 @@ interface StageOptions {
 }
 
 export class Stage implements AirListener {
-  readonly timeline = new ListTimeline();
+  readonly timeline = new AirSchedule();
   readonly air: Air;
   readonly notes: Note[] = [];
 

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
 import { newLedger } from '../../../src/protocol/index.ts';
 import { SlotDriver } from '../../../src/runtime/slot-driver.ts';
-import { HandTime } from '../../hardware/hand-time.ts';
+import { FakeClock } from '../../support/clock.ts';
 import { LAN, rosterOf } from '../protocol/stage.ts';
 import { codec } from '../wire/swarm.ts';
 
@@ -11,7 +11,7 @@ const roster = rosterOf({ robots: 8 });
 
 /** A newcomer that has drawn a slot, and waits for its disk. */
 async function savingNewcomer() {
-  const time = new HandTime();
+  const time = new FakeClock();
   const frames = codec({ roster });
   const claimed: number[] = [];
   const saves: { resolve(): void; reject(error: Error): void }[] = [];

@@ -1,9 +1,9 @@
 /** A robot that does not get onto the pad is called off and named, and retries after growing pauses. */
 
 import { expect } from 'vitest';
+import { MINUTE_MS, SECOND_MS } from '../../../support/clock.ts';
 import { charges, isNamed, LOW_PERCENT, type Scenario } from '../scenario.ts';
 import type { Swarm, SwarmOptions } from '../swarm.ts';
-import { MINUTE_MS, SECOND_MS } from '../time.ts';
 import type { Defects } from '../world.ts';
 import { DRIVE_MS } from '../worlds/chassis.ts';
 

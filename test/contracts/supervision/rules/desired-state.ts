@@ -1,9 +1,9 @@
 /** `stop` holds until its cause is gone, and an unfulfilled `leave` is repeated. */
 
 import { expect } from 'vitest';
+import { MINUTE_MS, SECOND_MS } from '../../../support/clock.ts';
 import { charges, LOW_PERCENT, type Scenario, standsStill, stops, works } from '../scenario.ts';
 import type { Swarm, SwarmOptions } from '../swarm.ts';
-import { MINUTE_MS, SECOND_MS } from '../time.ts';
 import type { Defects } from '../world.ts';
 
 const CAUSES: readonly [name: string, options: SwarmOptions, defects: Partial<Defects>][] = [

@@ -1,9 +1,9 @@
 /** A program says that it is idle, busy or in need of a charge. The swarm file has no top-ups. */
 
 import { expect } from 'vitest';
+import { MINUTE_MS, SECOND_MS } from '../../../support/clock.ts';
 import { charges, type Scenario, works } from '../scenario.ts';
 import type { Swarm } from '../swarm.ts';
-import { MINUTE_MS, SECOND_MS } from '../time.ts';
 import type { Job } from '../world.ts';
 
 const IDLE: Job = { activity: 'idle', need: null };

@@ -1,10 +1,10 @@
 /** A cooling battery or a brief fault leads to waiting or returning, and the pad is not blamed. */
 
 import { expect } from 'vitest';
+import { MINUTE_MS, SECOND_MS } from '../../../support/clock.ts';
 import { charges, type Scenario } from '../scenario.ts';
 import type { Situation } from '../situations.ts';
 import type { Swarm } from '../swarm.ts';
-import { MINUTE_MS, SECOND_MS } from '../time.ts';
 
 const KINDS: readonly [name: Situation, pause: 'announced' | 'alarm'][] = [
   ['announced pause', 'announced'],

@@ -1,9 +1,9 @@
 /** A robot that a person has parked, plugged in or disabled stands still, and ends up charged. */
 
 import { expect } from 'vitest';
+import { MINUTE_MS, SECOND_MS } from '../../../support/clock.ts';
 import { charges, LOW_PERCENT, type Scenario, standsStill } from '../scenario.ts';
 import type { Swarm } from '../swarm.ts';
-import { MINUTE_MS, SECOND_MS } from '../time.ts';
 
 /** `begin` brings r1 into the situation in which it is disabled. */
 function disabledWhile(situation: string, begin: (swarm: Swarm) => Promise<void>): Scenario {

@@ -1,9 +1,9 @@
 /** A robot that is on a pad without a turn gets the turn or is sent off. No other robot is sent there meanwhile. */
 
 import { expect } from 'vitest';
+import { MINUTE_MS, SECOND_MS } from '../../../support/clock.ts';
 import { charges, isNamed, type Scenario, standsStill, stops, works } from '../scenario.ts';
 import type { Swarm } from '../swarm.ts';
-import { MINUTE_MS, SECOND_MS } from '../time.ts';
 import { DRIVE_MS } from '../worlds/chassis.ts';
 
 type Arrival = 'set on a pad' | 'docks by itself';

@@ -1,9 +1,9 @@
 /** Battery, charging and dock signals are debounced in both directions, and an implausible gauge is named. */
 
 import { expect } from 'vitest';
+import { MINUTE_MS, SECOND_MS } from '../../../support/clock.ts';
 import { charges, isNamed, LOW_PERCENT, type Scenario, works } from '../scenario.ts';
 import type { Situation } from '../situations.ts';
-import { MINUTE_MS, SECOND_MS } from '../time.ts';
 import type { Defects } from '../world.ts';
 
 type Glitch = readonly [name: string, needs: Situation, ms: number, defects: Partial<Defects>];

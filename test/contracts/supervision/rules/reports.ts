@@ -1,9 +1,9 @@
 /** A bad field does not discard its report, and stale data becomes unknown. */
 
 import { expect } from 'vitest';
+import { MINUTE_MS, SECOND_MS } from '../../../support/clock.ts';
 import { charges, LOW_PERCENT, type Scenario, stops, works } from '../scenario.ts';
 import type { Situation } from '../situations.ts';
-import { MINUTE_MS, SECOND_MS } from '../time.ts';
 import type { Defects } from '../world.ts';
 
 const SILENCES: readonly [name: string, needs: Situation, defects: Partial<Defects>][] = [

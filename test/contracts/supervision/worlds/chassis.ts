@@ -6,7 +6,7 @@ import type { PadIndex } from '../../../../src/protocol/index.ts';
 import type { DockState } from '../../../../src/roles/body.ts';
 import { USUAL_PACE } from '../../../../src/roles/virtual-body.ts';
 import type { Timer } from '../../../../src/runtime/ports.ts';
-import { SECOND_MS } from '../time.ts';
+import { SECOND_MS } from '../../../support/clock.ts';
 import {
   type Defects,
   FAULT_TEXT,

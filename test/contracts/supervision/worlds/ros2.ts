@@ -8,7 +8,7 @@ import type { Body, Timer } from '../../../../src/runtime/ports.ts';
 import { Nav2Robot } from '../../../hardware/ros2/nav2-robot.ts';
 import { BOARD } from '../../../hardware/ros2/stage.ts';
 import { TurtleBot4 } from '../../../hardware/ros2/turtlebot4.ts';
-import { SECOND_MS } from '../time.ts';
+import { SECOND_MS } from '../../../support/clock.ts';
 import {
   type Defects,
   gaugeReading,

@@ -7,9 +7,9 @@ import type { SharedProfile } from '../../../../src/radio/profile.ts';
 import type { Timeline } from '../../../../src/radio/timeline.ts';
 import type { Radio, RadioListener } from '../../../../src/runtime/ports.ts';
 import { type Air, radioContract } from '../../../contracts/radio.ts';
-import { FakeReyax, FakeXbee } from './fake-commanded.ts';
-import { type FakeModule, FakePlug } from './fake-port.ts';
-import { FakeEther, FakePlain } from './fake-transparent.ts';
+import type { FakeModule } from '../../../support/radio-modules.ts';
+import { FakeEther, FakePlain, FakeReyax, FakeXbee } from '../../../support/radio-modules.ts';
+import { FakePlug } from './fake-port.ts';
 
 /** A radio that takes next to no time, so that only the drivers are looked at. */
 const QUICK: SharedProfile = {
@@ -153,7 +153,7 @@ radioContract('a transparent module that echoes', async () => {
 });
 
 radioContract('a REYAX module', async () => {
-  const ether = new FakeEther<string>();
+  const ether = new FakeEther();
   const module = { address: null, network: null, frequencyMhz: null, lora: null, powerDbm: null };
   return airOf({ ...AT, driver: 'reyax', module }, () => new FakeReyax(ether));
 });

@@ -1,24 +1,7 @@
 /** Serial ports in memory, with modules behind them that are plugged in and out. */
 
-import type {
-  OpenPort,
-  OutputLine,
-  Port,
-  PortListener,
-} from '../../../../firmware/radio/serial/port.ts';
-
-/** A module, from the side of its wires. */
-export interface FakeModule {
-  /** Speed of its UART: at another one both sides hear garbage. */
-  baud: number;
-  /** Gives bytes to the computer; set by the port. */
-  toHost: (bytes: Uint8Array) => void;
-  hear(bytes: Uint8Array): void;
-  /** LOW (asserted) or HIGH levels of the lines that the computer drives. */
-  level?(line: OutputLine, isLow: boolean): void;
-  /** Whether AUX is low. */
-  auxIsLow?(): boolean;
-}
+import type { OpenPort, Port, PortListener } from '../../../../firmware/radio/serial/port.ts';
+import type { FakeModule } from '../../../support/radio-modules.ts';
 
 const garbled = (bytes: Uint8Array) => bytes.map((byte) => (byte ^ 0xa5) | 1);
 

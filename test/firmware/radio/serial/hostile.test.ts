@@ -3,9 +3,15 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { SerialConfig } from '../../../../firmware/radio/serial/config.ts';
-import { FakeReyax, FakeXbee } from './fake-commanded.ts';
-import type { FakeModule } from './fake-port.ts';
-import { ascii, FakeEbyte, FakeEther, FakeHc12, FakePlain } from './fake-transparent.ts';
+import type { FakeModule } from '../../../support/radio-modules.ts';
+import {
+  ascii,
+  FakeEbyte,
+  FakeHc12,
+  FakePlain,
+  FakeReyax,
+  FakeXbee,
+} from '../../../support/radio-modules.ts';
 import { rigOn } from './rig.ts';
 
 const AT = { path: '/dev/ttyFAKE', baud: 9600 };
@@ -38,15 +44,11 @@ const families: [name: string, config: SerialConfig, make: () => FakeModule][] =
     },
     () => new FakeEbyte('e22'),
   ],
-  [
-    'a RYLR module',
-    { ...AT, driver: 'reyax', module: noLora },
-    () => new FakeReyax(new FakeEther()),
-  ],
+  ['a RYLR module', { ...AT, driver: 'reyax', module: noLora }, () => new FakeReyax()],
   [
     'an XBee',
     { ...AT, driver: 'xbee', module: { channel: 12, network: 5, address: 1, powerLevel: 2 } },
-    () => new FakeXbee(new FakeEther()),
+    () => new FakeXbee(),
   ],
 ];
 
@@ -93,7 +95,7 @@ describe.each(families)('%s', (_name, config, make) => {
         }
         for (let i = 0; i < 60 && links.at(-1) !== 'up'; i++) await time.pass(1000);
         expect(links.at(-1)).toBe('up');
-        await time.until(radio.close());
+        await time.resolve(radio.close());
       }),
       { numRuns: 25 },
     );

@@ -2,11 +2,11 @@ import { expect, test } from 'vitest';
 import { openSerialRadio } from '../../../../firmware/radio/serial/open.ts';
 import { RADIO_PROFILES } from '../../../../src/radio/profiles.ts';
 import { stationOn } from '../../../contracts/radio.ts';
+import { FakeClock } from '../../../support/clock.ts';
 import { FakePlug } from './fake-port.ts';
-import { VirtualTime } from './virtual-time.ts';
 
 test('a serial radio reports that its module is ready', async () => {
-  const time = new VirtualTime();
+  const time = FakeClock.withoutIo();
   const { radio, links } = stationOn((listener) =>
     openSerialRadio({
       config: {
@@ -17,13 +17,13 @@ test('a serial radio reports that its module is ready', async () => {
         auxLine: null,
       },
       profile: RADIO_PROFILES.sik,
-      timeline: time,
+      timeline: time.timeline,
       openPort: new FakePlug(null).open,
       listener,
     }),
   );
   await time.pass(1000);
-  await time.until(radio.close());
+  await time.resolve(radio.close());
   expect(links).toMatchInlineSnapshot(`
     [
       {

@@ -3,8 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { ReyaxLines, type ReyaxOutput } from '../../../../firmware/radio/serial/reyax-lines.ts';
 import type { ReyaxConfig, ReyaxSettings } from '../../../../firmware/radio/serial/reyax-setup.ts';
 import { RADIO_PROFILES } from '../../../../src/radio/profiles.ts';
-import { FakeReyax } from './fake-commanded.ts';
-import { ascii, FakeEther } from './fake-transparent.ts';
+import { ascii, FakeEther, FakeReyax } from '../../../support/radio-modules.ts';
 import { hex, rigOn } from './rig.ts';
 
 const SILENT: ReyaxSettings = {
@@ -23,10 +22,10 @@ const at = (settings: Partial<ReyaxSettings> = {}): ReyaxConfig => ({
 });
 
 function reyax(settings: Partial<ReyaxSettings> = {}) {
-  const ether = new FakeEther<string>();
+  const ether = new FakeEther();
   const module = new FakeReyax(ether);
   const said: string[] = [];
-  ether.join((data) => said.push(data));
+  ether.join((data) => said.push(String.fromCharCode(...data)));
   return { module, said, ...rigOn(at(settings), module) };
 }
 
@@ -68,7 +67,7 @@ describe('setting up', () => {
   });
 
   test('reports a module that is slower than its timing profile', async () => {
-    const module = new FakeReyax(new FakeEther());
+    const module = new FakeReyax();
     const { notices, time } = rigOn(at(), module, { profile: RADIO_PROFILES['lora-sf9'] });
     module.settings.set('PARAMETER', '12,7,1,4');
     await time.pass(2000);
@@ -335,7 +334,7 @@ describe('the parser', () => {
 });
 
 test('a frame from one member reaches the other member unchanged', async () => {
-  const ether = new FakeEther<string>();
+  const ether = new FakeEther();
   const [a, b] = [rigOn(at(), new FakeReyax(ether)), rigOn(at(), new FakeReyax(ether))];
   await a.time.pass(1000);
   await b.time.pass(1000);

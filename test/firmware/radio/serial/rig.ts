@@ -5,13 +5,14 @@ import type { SerialConfig } from '../../../../firmware/radio/serial/config.ts';
 import { openSerialRadio, type SerialRadio } from '../../../../firmware/radio/serial/open.ts';
 import type { SharedProfile } from '../../../../src/radio/profile.ts';
 import { RADIO_PROFILES } from '../../../../src/radio/profiles.ts';
-import { type FakeModule, FakePlug } from './fake-port.ts';
-import { VirtualTime } from './virtual-time.ts';
+import { FakeClock } from '../../../support/clock.ts';
+import type { FakeModule } from '../../../support/radio-modules.ts';
+import { FakePlug } from './fake-port.ts';
 
 interface Rig {
   readonly radio: SerialRadio;
   readonly plug: FakePlug;
-  readonly time: VirtualTime;
+  readonly time: FakeClock;
   /** Frames, in hex. */
   readonly heard: string[];
   readonly drops: string[];
@@ -28,7 +29,7 @@ export const unhex = (text: string): Uint8Array =>
 export function rigOn(
   config: SerialConfig,
   module: FakeModule | null,
-  { time = new VirtualTime(), profile = RADIO_PROFILES.hc12 as SharedProfile } = {},
+  { time = FakeClock.withoutIo(), profile = RADIO_PROFILES.hc12 as SharedProfile } = {},
 ): Rig {
   const plug = new FakePlug(module);
   const reported = { heard: [], drops: [], links: [], notices: [], unsent: [] } as Pick<
@@ -38,7 +39,7 @@ export function rigOn(
   const radio = openSerialRadio({
     config,
     profile,
-    timeline: time,
+    timeline: time.timeline,
     openPort: plug.open,
     fraction: () => 0,
     listener: {
@@ -49,6 +50,6 @@ export function rigOn(
     onNotice: (text) => reported.notices.push(text),
     onUnsent: (reason) => reported.unsent.push(reason),
   });
-  onTestFinished(() => time.until(radio.close()));
+  onTestFinished(() => time.resolve(radio.close()));
   return { radio, plug, time, ...reported };
 }

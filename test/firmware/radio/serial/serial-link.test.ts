@@ -5,9 +5,9 @@ import { describe, expect, test } from 'vitest';
 import type { ModuleDriver, SessionEvents } from '../../../../firmware/radio/serial/driver.ts';
 import { SerialLink } from '../../../../firmware/radio/serial/serial-link.ts';
 import { RADIO_PROFILES } from '../../../../src/radio/profiles.ts';
+import { FakeClock } from '../../../support/clock.ts';
+import { FakePlain } from '../../../support/radio-modules.ts';
 import { FakePlug } from './fake-port.ts';
-import { FakePlain } from './fake-transparent.ts';
-import { VirtualTime } from './virtual-time.ts';
 
 /** A module that answers as the test wants. */
 function linkOn(
@@ -21,7 +21,7 @@ function linkOn(
   } = {},
 ) {
   const { fraction = () => 0, ready = async () => null, openMs = 0, onReported } = options;
-  const time = new VirtualTime();
+  const time = FakeClock.withoutIo();
   const module = new FakePlain();
   const plug = new FakePlug(module);
   const reported: string[] = [];
@@ -53,12 +53,12 @@ function linkOn(
     path: '/dev/ttyFAKE',
     baud: 9600,
     driver,
-    timeline: time,
+    timeline: time.timeline,
     openPort: async (at, listener) => {
-      opens.push(time.nowMs);
+      opens.push(time.nowMs());
       if (openMs > 0)
         await new Promise<void>((resolve) => {
-          time.at(time.nowMs + openMs, resolve);
+          time.after(openMs, resolve);
         });
       return plug.open(at, listener);
     },
@@ -140,7 +140,7 @@ test('a link that was stable is retried sooner than one that failed quickly', as
   await time.pass(10_000);
   plug.unplug();
   plug.plug();
-  const brokeMs = time.nowMs;
+  const brokeMs = time.nowMs();
   await time.pass(60);
   expect(opens.at(-1)).toBe(brokeMs + 50);
   plug.unplug();

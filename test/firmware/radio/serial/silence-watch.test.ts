@@ -1,14 +1,15 @@
 import { expect, test } from 'vitest';
 import { SilenceWatch } from '../../../../firmware/radio/serial/silence-watch.ts';
 import type { PortHolder } from '../../../../hardware/serial/port-holder.ts';
-import { VirtualTime } from './virtual-time.ts';
+import { FakeClock } from '../../../support/clock.ts';
 
 function watch(holder: PortHolder | null = null) {
-  const timeline = new VirtualTime();
+  const time = FakeClock.withoutIo();
+  const { timeline } = time;
   const reported: string[] = [];
   const options = { timeline, afterMs: 60_000, path: '/dev/ttyUSB0', whoElse: async () => holder };
   return {
-    timeline,
+    time,
     told: reported,
     watch: new SilenceWatch({ ...options, notify: (text) => reported.push(text) }),
   };
@@ -17,25 +18,25 @@ function watch(holder: PortHolder | null = null) {
 test('a radio that hears no member reports that once, until it hears one', async () => {
   const stage = watch();
   stage.watch.begin();
-  await stage.timeline.pass(59_000);
+  await stage.time.pass(59_000);
   stage.watch.heard();
-  await stage.timeline.pass(59_000);
+  await stage.time.pass(59_000);
   expect(stage.told).toEqual([]);
-  await stage.timeline.pass(600_000);
+  await stage.time.pass(600_000);
   expect(stage.told).toMatchInlineSnapshot(`
     [
       "no frames received for 60 s: check that other members are running and use the same channel, air rate and address",
     ]
   `);
   stage.watch.heard();
-  await stage.timeline.pass(60_000);
+  await stage.time.pass(60_000);
   expect(stage.told).toHaveLength(2);
 });
 
 test('the warning names another program that is reading from the port', async () => {
   const stage = watch({ pid: 7, command: 'gpsd /dev/ttyUSB0' });
   stage.watch.begin();
-  await stage.timeline.pass(60_000);
+  await stage.time.pass(60_000);
   expect(stage.told[0]).toMatchInlineSnapshot(
     `"no frames received for 60 s: gpsd /dev/ttyUSB0 (process 7) also has /dev/ttyUSB0 open and is consuming the radio's data; stop that process"`,
   );
@@ -45,6 +46,6 @@ test('a radio that is not ready reports no silence', async () => {
   const stage = watch();
   stage.watch.begin();
   stage.watch.end();
-  await stage.timeline.pass(600_000);
+  await stage.time.pass(600_000);
   expect(stage.told).toEqual([]);
 });

@@ -6,9 +6,9 @@ import { type E22Settings, e22Registers } from '../../../../firmware/radio/seria
 import { type E32Settings, e32Parameters } from '../../../../firmware/radio/serial/e32.ts';
 import type { Hc12Settings } from '../../../../firmware/radio/serial/hc12.ts';
 import type { SikSettings } from '../../../../firmware/radio/serial/sik.ts';
-import { FakeEbyte, FakeHc12, FakeSik } from './fake-transparent.ts';
+import { FakeClock } from '../../../support/clock.ts';
+import { FakeEbyte, FakeHc12, FakeSik } from '../../../support/radio-modules.ts';
 import { rigOn } from './rig.ts';
-import { VirtualTime } from './virtual-time.ts';
 
 const at = (module: TransparentModule, baud = 9600) =>
   ({ driver: 'transparent', path: '/dev/ttyFAKE', baud, module, auxLine: null }) as const;
@@ -239,9 +239,9 @@ const SIK: SikSettings = { kind: 'sik', network: null, airRate: null, powerDbm: 
 
 describe('a SiK radio', () => {
   function sikOn(settings: SikSettings, change: (module: FakeSik) => void = () => {}) {
-    const time = new VirtualTime();
-    const after = (ms: number, act: () => void) => time.at(time.nowMs + ms, act);
-    const module = new FakeSik(() => time.nowMs, after);
+    const time = FakeClock.withoutIo();
+    const after = (ms: number, act: () => void) => time.after(ms, act);
+    const module = new FakeSik(() => time.nowMs(), after);
     change(module);
     return { module, ...rigOn(at(settings, 57_600), module, { time }) };
   }

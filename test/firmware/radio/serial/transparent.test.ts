@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import type { SerialConfig } from '../../../../firmware/radio/serial/config.ts';
 import { Echoes } from '../../../../firmware/radio/serial/transparent.ts';
 import { encodeCobs } from '../../../../src/wire/cobs.ts';
-import { FakeEbyte, FakePlain } from './fake-transparent.ts';
+import { FakeEbyte, FakePlain } from '../../../support/radio-modules.ts';
 import { hex, rigOn } from './rig.ts';
 
 type TransparentConfig = Extract<SerialConfig, { driver: 'transparent' }>;

@@ -7,8 +7,7 @@ import {
 } from '../../../../firmware/radio/serial/xbee-frames.ts';
 import type { XbeeConfig, XbeeSettings } from '../../../../firmware/radio/serial/xbee-setup.ts';
 import { RADIO_PROFILES } from '../../../../src/radio/profiles.ts';
-import { FakeXbee } from './fake-commanded.ts';
-import { FakeEther } from './fake-transparent.ts';
+import { FakeEther, FakeXbee } from '../../../support/radio-modules.ts';
 import { hex, rigOn, unhex } from './rig.ts';
 
 const SILENT: XbeeSettings = { channel: null, network: null, address: null, powerLevel: null };

@@ -8,11 +8,11 @@ import { Worker } from 'node:worker_threads';
 import { expect, onTestFinished, test } from 'vitest';
 import { background, uninterrupted } from '../../../../bin/index.ts';
 import { Motions } from '../../../../firmware/library/motions.ts';
-import { HandTime } from '../../../hardware/hand-time.ts';
+import { FakeClock } from '../../../support/clock.ts';
 import { until } from '../../../support/until.ts';
 
 function start() {
-  const time = HandTime.withoutIo();
+  const time = FakeClock.withoutIo();
   const seen = { isOn: false, ticks: 0, stuckAtMs: null as number | null, log: [] as string[] };
   const motions = new Motions({
     clock: time,

@@ -2,8 +2,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { connect as connectMqtt, type MqttClient } from 'mqtt';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { openBrokerLink } from '../../../../firmware/mqtt/broker-link.ts';
-import { startFakeBroker } from '../../../support/fake-broker.ts';
 import { type Mosquitto, startMosquitto } from '../../../support/mosquitto.ts';
+import { QuirkyBroker } from '../../../support/quirky-broker.ts';
 import { startTcpProxy } from '../../../support/tcp-proxy.ts';
 import { until } from '../../../support/until.ts';
 
@@ -59,10 +59,9 @@ test('each connection has a separate last will, with the requested QoS', async (
 });
 
 test('an assured message uses QoS 1, and a graceful close waits for its acknowledgment', async () => {
-  const fake = await startFakeBroker();
-  onTestFinished(() => fake.close());
+  const fake = await QuirkyBroker.start({ stalls: true });
   const packets: Buffer[] = [];
-  fake.onData = (chunk) => packets.push(Buffer.from(chunk));
+  fake.onIgnored = (chunk) => packets.push(Buffer.from(chunk));
   let ups = 0;
   const link = openBrokerLink({
     url: fake.url,
@@ -96,7 +95,7 @@ test('an assured message uses QoS 1, and a graceful close waits for its acknowle
   expect(left).toBe(false);
   const disconnect = Buffer.of(0xe0, 0);
   expect(bytes().includes(disconnect)).toBe(false);
-  fake.say(Uint8Array.of(0x40, 2, bytes()[idAt]!, bytes()[idAt + 1]!));
+  fake.write(Uint8Array.of(0x40, 2, bytes()[idAt]!, bytes()[idAt + 1]!));
   await until('it takes leave', () => {
     vi.advanceTimersByTime(1);
     return bytes().includes(disconnect);

@@ -4,7 +4,7 @@
 import { once } from 'node:events';
 import { createServer, type Socket } from 'node:net';
 import { createInterface } from 'node:readline';
-import { HandTime } from '../../../hardware/hand-time.ts';
+import { FakeClock } from '../../../support/clock.ts';
 import { until } from '../../../support/until.ts';
 
 export interface WorldState {
@@ -17,7 +17,7 @@ const STEP_MS = 25;
 const TIMEOUT_MS = 300_000;
 
 export class Lockstep {
-  readonly time = new HandTime();
+  readonly time = new FakeClock();
   contact = false;
   private readonly connected: Promise<Socket>;
   private onSettled = () => {};

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { RobotBench } from '../../../../tools/bench/boards/robot-bench.ts';
 import { FakeArduino, STANDARD } from '../../../hardware/fake-arduino.ts';
-import { HandTime } from '../../../hardware/hand-time.ts';
+import { FakeClock } from '../../../support/clock.ts';
 import { opened, ROBOT, type RobotBenchStage, robotOnBench } from './stage.ts';
 
 const LEFT = 5;
@@ -185,7 +185,7 @@ test('a reconnected board restores its LED, and new settings apply immediately',
 });
 
 test('a board with another firmware is refused with an explanation', async () => {
-  const time = new HandTime();
+  const time = new FakeClock();
   const arduino = new FakeArduino(time, STANDARD);
   const opening = RobotBench.open({ kind: 'firmata', port: '/dev/ttyACM0' }, ROBOT, {
     clock: time,

@@ -6,10 +6,10 @@ import { PadBench } from '../../../../tools/bench/boards/pad-bench.ts';
 import { RobotBench } from '../../../../tools/bench/boards/robot-bench.ts';
 import { FakeArduino, type FakeArduinoOptions, ROOST } from '../../../hardware/fake-arduino.ts';
 import { FakeIo } from '../../../hardware/fake-io.ts';
-import { HandTime } from '../../../hardware/hand-time.ts';
 import { PAD_PI, PAD_UNO } from '../../../hardware/pad/boards.ts';
 import { PadWorld } from '../../../hardware/pad/stage.ts';
 import { shippedBoard } from '../../../hardware/robot/stage.ts';
+import { FakeClock } from '../../../support/clock.ts';
 
 const AT = { kind: 'firmata', port: '/dev/ttyACM0' } as const;
 const NOTHING_VOLTS = 2.5;
@@ -24,7 +24,7 @@ export const ROBOT: RobotBoard = (() => {
 
 export interface BenchStage<Bench> {
   readonly bench: Bench;
-  readonly time: HandTime;
+  readonly time: FakeClock;
   readonly arduino: FakeArduino;
   readonly notices: string[];
 }
@@ -38,7 +38,7 @@ export async function robotOnBench(
   board: RobotBoard = ROBOT,
   firmware: FakeArduinoOptions = ROOST,
 ): Promise<RobotBenchStage> {
-  const time = new HandTime();
+  const time = new FakeClock();
   const arduino = new FakeArduino(time, firmware);
   const setDraw = (amps: number): void => arduino.setVolts(2, NOTHING_VOLTS + amps * VOLTS_PER_AMP);
   arduino.setVolts(0, 7.5 / 3);
@@ -54,7 +54,7 @@ interface PadBenchStage extends BenchStage<PadBench> {
 }
 
 export async function padOnBench(board: PadBoard = PAD_UNO): Promise<PadBenchStage> {
-  const time = new HandTime();
+  const time = new FakeClock();
   const arduino = new FakeArduino(time, ROOST);
   const world = new PadWorld(time, arduino, { relay: 8, feedback: 9, contact: 2 });
   arduino.onPin = () => world.look();
@@ -68,14 +68,14 @@ export async function padOnBench(board: PadBoard = PAD_UNO): Promise<PadBenchSta
 
 interface GpioBenchStage {
   readonly bench: PadBench;
-  readonly time: HandTime;
+  readonly time: FakeClock;
   readonly io: FakeIo;
   readonly world: PadWorld;
 }
 
 /** On the pins of a Raspberry Pi, with a timer outside that pulses feed. */
 export async function gpioPadOnBench(board: PadBoard = PAD_PI): Promise<GpioBenchStage> {
-  const time = new HandTime();
+  const time = new FakeClock();
   const io = new FakeIo('GPIO');
   const world = new PadWorld(time, io, { relay: 17, feedback: 27, contact: 22 });
   io.onPin = () => world.look();
@@ -91,7 +91,7 @@ export async function gpioPadOnBench(board: PadBoard = PAD_PI): Promise<GpioBenc
   return { bench, time, io, world };
 }
 
-function portsOn(time: HandTime, arduino: FakeArduino) {
+function portsOn(time: FakeClock, arduino: FakeArduino) {
   const notices: string[] = [];
   const ports: LinkPorts = {
     clock: time,
@@ -103,7 +103,7 @@ function portsOn(time: HandTime, arduino: FakeArduino) {
 }
 
 /** Lets time pass until it is there, or why it is not. */
-export async function opened<T>(time: HandTime, opening: Promise<T>): Promise<T> {
+export async function opened<T>(time: FakeClock, opening: Promise<T>): Promise<T> {
   let isOver = false;
   const over = (): void => {
     isOver = true;

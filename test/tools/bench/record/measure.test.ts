@@ -10,11 +10,11 @@ import {
 } from '../../../../tools/bench/record/measure.ts';
 import { PoseTracker } from '../../../../tools/bench/record/pose-tracker.ts';
 import { RobotLink } from '../../../../tools/bench/record/robot-link.ts';
-import { HandTime } from '../../../hardware/hand-time.ts';
 import { Nav2Robot, type Script } from '../../../hardware/ros2/nav2-robot.ts';
 import type { GoalHandle } from '../../../hardware/ros2/rosbridge-double.ts';
 import { BOARD, type StageOptions } from '../../../hardware/ros2/stage.ts';
 import { TurtleBot4 } from '../../../hardware/ros2/turtlebot4.ts';
+import { FakeClock } from '../../../support/clock.ts';
 
 const DOCK = { x: 3, y: -2, yaw: 2.2 };
 const TICK_MS = 50;
@@ -98,7 +98,7 @@ interface Case extends Omit<StageOptions, 'prepare'> {
 }
 
 async function record({ Robot = LocalizedBot, measure = measureDock, start, ...options }: Case) {
-  const time = HandTime.withoutIo();
+  const time = FakeClock.withoutIo();
   const ports = { clock: time, makeTimer: time.makeTimer };
   const robot = new Robot({ ...ports, batteryPercent: 50, ...options }) as LocalizedBot;
   const [meters, yaw] = start ?? [0, 0];
