@@ -12,6 +12,8 @@ const BANNER =
 
 /** Modules that such a member never loads: other commands, real boards and ROS 2. */
 const NEVER = /\/bin\/commands\/(?!robot\/)|\/(robot-body|pad-body|ros2-body|binding)\.ts$/;
+/** A command's options load its code. Up to 0.7.0, `NEVER` covers that. */
+const OTHER_COMMAND = /\/tools\/(?!robot\/)[^/]+\/options\.ts$/;
 const NO_PACKAGES = ['serialport', 'johnny-five', 'vite', 'tar', 'socks', 'ws'];
 
 export async function bundleMember(checkout: string): Promise<Uint8Array> {
@@ -37,8 +39,9 @@ function neverPlugin(): Plugin {
   return {
     name: 'never',
     setup({ onResolve }) {
-      onResolve({ filter: /\.ts$/ }, ({ path, kind, resolveDir }) =>
-        kind === 'dynamic-import' && NEVER.test(join(resolveDir, path))
+      onResolve({ filter: /\.ts$/ }, ({ path, kind, resolveDir, importer }) =>
+        kind === 'dynamic-import' &&
+        (NEVER.test(join(resolveDir, path)) || OTHER_COMMAND.test(importer))
           ? { path, external: true }
           : null,
       );

@@ -5,6 +5,7 @@
 
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { importFrom } from './checkout.ts';
 
 type Content = string | Uint8Array;
 
@@ -194,8 +195,8 @@ export function writeSetup(root: string, setup: Setup): string {
 export async function resolveSetup(checkout: string, root: string, setup: Setup) {
   const [{ loadSwarm }, { loadKeyMaterial }, { memberCredentials }, { parseBrokerUrl }] =
     await Promise.all(
-      ['config/load', 'config/key', 'mqtt/broker-access', 'mqtt/broker-url'].map(
-        (name) => import(join(checkout, `firmware/${name}.ts`)),
+      ['config/load', 'settings/key', 'mqtt/broker-access', 'settings/broker-url'].map((name) =>
+        importFrom(checkout, `firmware/${name}.ts`),
       ),
     );
   const env = JSON.parse(JSON.stringify(setup.env ?? {}).replaceAll('@ROOT', root));

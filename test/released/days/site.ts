@@ -10,6 +10,7 @@ import semver from 'semver';
 import type { SwarmConfig } from '../../../firmware/config/index.ts';
 import type { OwnRobot, OwnRobotPorts } from '../../../hardware/program/own-robot.ts';
 import type { Role, RoleInput, RoleOutput } from '../../../src/roles/index.ts';
+import { importFrom } from '../checkout.ts';
 import type { Program } from './programs.ts';
 
 export type Code = typeof import('../../../firmware/config/load.ts') &
@@ -74,7 +75,7 @@ function loadConfig(code: Code, text: string): SwarmConfig {
 }
 
 export async function loadCode(checkout: string): Promise<Code> {
-  const modules = await Promise.all(MODULES.map((path) => import(join(checkout, path))));
+  const modules = await Promise.all(MODULES.map((path) => importFrom(checkout, path)));
   return Object.assign({}, ...modules);
 }
 
