@@ -1,19 +1,14 @@
 /** The acceptor of a pad: here a controller, p1 beside the robots r1..r3 (roster index 3). */
+
 import { describe, expect, it } from 'vitest';
+import type { Fence } from '../../../src/protocol/fence.ts';
 import type { Enter, RefuseReason } from '../../../src/protocol/message.ts';
 import { quarantineMs } from '../../../src/protocol/timing.ts';
-import { Actor, fence, LAN, type StageOptions } from './stage.ts';
+import * as msg from './messages.ts';
+import { Actor, fence, LAN, PAD, type StageOptions } from './stage.ts';
 
-const PAD = 3;
-
-const enter = (epoch: number, counter: number, change: Partial<Enter> = {}): Enter => ({
-  kind: 'enter',
-  pad: 0,
-  fence: fence(epoch, counter),
-  attempt: 1,
-  released: null,
-  ...change,
-});
+const enter = (epoch: number, counter: number, change: Partial<Enter> = {}): Enter =>
+  msg.enter(fence(epoch, counter), 1, change);
 
 /** When a lease that is granted or renewed at this moment ends. */
 const ends = (pad: Actor): number => Math.round((pad.now + LAN.leaseMs) * 100) / 100;
@@ -50,7 +45,7 @@ describe('refuses', () => {
     [
       'stale',
       'a fence that is over',
-      () => leased().hear(0, { kind: 'exit', pad: 0, fence: fence(5, 10) }),
+      () => leased().hear(0, msg.exit(fence(5, 10))),
       0,
       enter(5, 10),
     ],
@@ -161,21 +156,12 @@ describe('a lease ends', () => {
   ];
 
   it('on EXIT', () => {
-    const pad = leased().hear(0, { kind: 'exit', pad: 0, fence: fence(5, 10) });
+    const pad = leased().hear(0, msg.exit(fence(5, 10)));
     expect(pad.take()).toEqual(RELEASED);
   });
 
   it('when its holder sends a TOKEN', () => {
-    const pass = {
-      kind: 'token' as const,
-      pad: 0,
-      to: 1,
-      toBoot: 1,
-      fence: fence(5, 11),
-      released: fence(5, 10),
-      lastServed: [0, 0, 0],
-      queue: [],
-    };
+    const pass = msg.token(fence(5, 11), { to: 1, released: fence(5, 10) });
     expect(leased().hear(0, pass).take()).toEqual(RELEASED);
     expect(
       leased()
@@ -195,18 +181,10 @@ describe('a lease ends', () => {
   });
 
   it('by a later exit of its own robot, but by nothing of another robot or token', () => {
-    expect(
-      leased()
-        .hear(0, { kind: 'exit', pad: 0, fence: fence(5, 12) })
-        .take(),
-    ).toEqual(RELEASED);
-    expect(
-      leased()
-        .hear(1, { kind: 'exit', pad: 0, fence: fence(5, 12) })
-        .take(),
-    ).toEqual([]);
-    for (const other of [fence(5, 9), fence(4, 99), fence(6, 1)])
-      expect(leased().hear(1, { kind: 'exit', pad: 0, fence: other }).take()).toEqual([]);
+    const afterExit = (robot: number, at: Fence) => leased().hear(robot, msg.exit(at)).take();
+    expect(afterExit(0, fence(5, 12))).toEqual(RELEASED);
+    for (const other of [fence(5, 12), fence(5, 9), fence(4, 99), fence(6, 1)])
+      expect(afterExit(1, other)).toEqual([]);
   });
 
   it('when its robot restarts off the pad, and not before (section 5)', () => {
@@ -226,7 +204,7 @@ describe('a lease ends', () => {
   });
 
   it('and a late ENTER does not restore it', () => {
-    const pad = leased().hear(0, { kind: 'exit', pad: 0, fence: fence(5, 10) });
+    const pad = leased().hear(0, msg.exit(fence(5, 10)));
     pad.take();
     pad.hear(0, enter(5, 10, { attempt: 2 }));
     expect(pad.messages('refuse')).toMatchObject([{ reason: 'stale', highest: fence(5, 10) }]);
@@ -235,7 +213,7 @@ describe('a lease ends', () => {
   });
 
   it('even if its EXIT arrives before its ENTER', () => {
-    const pad = Actor.ready(PAD).hear(0, { kind: 'exit', pad: 0, fence: fence(5, 10) });
+    const pad = Actor.ready(PAD).hear(0, msg.exit(fence(5, 10)));
     pad.hear(0, enter(5, 10));
     expect(pad.messages('refuse')).toMatchObject([{ reason: 'stale' }]);
   });
@@ -264,7 +242,7 @@ describe('after a restart', () => {
   });
 
   it('the acceptor refuses every fence that it may have admitted before (S3)', () => {
-    const former = leased().hear(0, { kind: 'exit', pad: 0, fence: fence(5, 10) });
+    const former = leased().hear(0, msg.exit(fence(5, 10)));
     const again = Actor.ready(PAD, { durable: former.disk });
     again.hear(1, enter(5, 11));
     const [refusal] = again.messages('refuse');
@@ -281,7 +259,7 @@ describe('after a restart', () => {
       expect(outputs).toContain('persist');
       expect(outputs.lastIndexOf('persist')).toBeLessThan(outputs.lastIndexOf('send'));
       expect(pad.disk.acceptors[0]!.ceiling.counter).toBeGreaterThanOrEqual(counter);
-      pad.outputs = [];
+      pad.forget();
       expect(pad.hear(0, enter(5, counter, { attempt: 2 })).take(/^disk/)).toEqual([]);
     }
   });
@@ -335,10 +313,9 @@ describe('a robot that guards a passive pad', () => {
     const robot = Actor.ready(2, { ...passive, durable: { standing: 'member', epoch: 5 } });
     robot.hear(0, enter(5, 10));
     expect(robot.messages('admit')).toHaveLength(1);
-    robot.state.context.setTimer('leader', robot.now);
-    robot.step({ type: 'tick' });
+    robot.missLeader();
     const knows = { fence: fence(5, 10), holder: 0, holds: false, queue: [] };
-    robot.hear(1, { kind: 'vote', epoch: 6, candidate: 2, pads: [knows] });
+    robot.hear(1, msg.vote(6, 2, knows));
     // r1 has not renewed by then, though its lease still lives.
     robot.wait((2 / 3) * LAN.leaseMs + LAN.beatMs);
     expect(robot.take(/mint/)).toHaveLength(1);

@@ -1,6 +1,8 @@
 /** A person says who leads: r1 has the lowest rank of three, r3 the highest. */
+
 import { describe, expect, it } from 'vitest';
 import type { Beat, Message } from '../../../src/protocol/message.ts';
+import * as msg from './messages.ts';
 import { Actor, fence, LAN } from './stage.ts';
 
 const pads = [{ fence: fence(4, 2), holder: 0 }];
@@ -11,12 +13,8 @@ const beat = (epoch: number, appointed = false): Beat => ({
   ...(appointed ? { appointed } : {}),
   pads,
 });
-const vote = (epoch: number, candidate: number): Message => ({
-  kind: 'vote',
-  epoch,
-  candidate,
-  pads: [{ fence: fence(4, 2), holder: 0, holds: false, queue: [] }],
-});
+const vote = (epoch: number, candidate: number): Message =>
+  msg.vote(epoch, candidate, { fence: fence(4, 2), holder: 0, holds: false, queue: [] });
 const claim = (epoch: number, appointed = false): Message => ({
   kind: 'claim',
   epoch,
@@ -25,8 +23,9 @@ const claim = (epoch: number, appointed = false): Message => ({
 
 describe('a robot that is appointed leader', () => {
   it('claims the next epoch immediately, although it hears a higher-ranked leader', () => {
-    const robot = Actor.ready(0, { durable: { epoch: 4 } }).hear(2, beat(4));
-    robot.outputs = [];
+    const robot = Actor.ready(0, { durable: { epoch: 4 } })
+      .hear(2, beat(4))
+      .forget();
     robot.step({ type: 'lead' });
     expect(robot.take()).toEqual(['>@ claim! epoch=5 appointed=true']);
     robot.hear(1, vote(5, 0));
@@ -59,8 +58,9 @@ describe('a robot that is appointed leader', () => {
 
 describe('the others', () => {
   it('vote for the appointed robot despite its rank, but only once per epoch (S2)', () => {
-    const robot = Actor.ready(2, { durable: { epoch: 4 } }).hear(1, beat(4));
-    robot.outputs = [];
+    const robot = Actor.ready(2, { durable: { epoch: 4 } })
+      .hear(1, beat(4))
+      .forget();
     expect(robot.hear(0, claim(5)).messages('vote')).toEqual([]);
     expect(robot.hear(0, claim(6, true)).messages('vote')).toMatchObject([{ candidate: 0 }]);
     expect(robot.hear(1, claim(6, true)).messages('vote')).toEqual([]);

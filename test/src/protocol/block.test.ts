@@ -1,6 +1,8 @@
 /** Only a robot's own report, or a statement that names it, clears it (docs/protocol.md, "The occupancy record"). */
+
 import { describe, expect, test } from 'vitest';
 import type { Message } from '../../../src/protocol/index.ts';
+import * as msg from './messages.ts';
 import { Actor, fence, LAN, type StageOptions } from './stage.ts';
 
 const [R1, R2, R3, P1] = [0, 1, 2, 3];
@@ -12,9 +14,7 @@ describe.each<[string, number, number, StageOptions]>([
   ['a robot that guards the pad', R3, 0, { guard: 'robots' }],
   ['a robot that guards a corridor', R3, 1, CORRIDOR],
 ])('%s that has admitted a robot', (_, self, pad, options) => {
-  const enter = (counter: number): Message => ({
-    ...{ kind: 'enter', pad, fence: fence(5, counter), attempt: 1, released: null },
-  });
+  const enter = (counter: number): Message => msg.enter(fence(5, counter), 1, { pad });
   /** r1 falls silent after its grant. */
   const blocked = () =>
     Actor.ready(self, options)
@@ -26,12 +26,7 @@ describe.each<[string, number, number, StageOptions]>([
     guard.step({ type: 'moved', pad, robot, ticket: 1 }).wait(5000);
 
   /** The answer to r2: `admit`, or the reason for the refusal. Its fence is above any new epoch. */
-  function answer(guard: Actor): string | undefined {
-    guard.take();
-    guard.hear(R2, { kind: 'enter', pad, fence: fence(999, 2), attempt: 1, released: null });
-    const [said] = guard.take(/^> (admit|refuse)/);
-    return said?.match(/reason=(\S+)/)?.[1] ?? said?.match(/admit/)?.[0];
-  }
+  const answer = (guard: Actor) => guard.answer(R2, msg.enter(fence(999, 2), 1, { pad }));
 
   test.each<[string, (guard: Actor) => Actor]>([
     ['its lease', (guard) => guard],
@@ -53,9 +48,7 @@ describe.each<[string, number, number, StageOptions]>([
 });
 
 test('a robot is not admitted under an entry that it has withdrawn', () => {
-  const robot = Actor.ready(R1, { guard: 'robots' }).step({ type: 'want', pad: 0, urgency: 0 });
-  const token = { fence: fence(5, 10), released: null, lastServed: [0, 0, 0], queue: [] };
-  robot.hear(R2, { kind: 'token', pad: 0, to: R1, toBoot: 1, ...token });
+  const robot = Actor.asking({ guard: 'robots' });
   // Only its own acceptor grants the entry.
   const { fence: withdrawn } = robot.pad().entry!;
   const refusal = { reason: 'quarantine', highest: fence(5, 0), waitMs: 60_000 } as const;

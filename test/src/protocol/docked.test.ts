@@ -1,21 +1,15 @@
 /** The docked lease: what an acceptor grants and keeps on disk, and what a robot relies on. */
-import { describe, expect, it } from 'vitest';
-import type { Enter, Message } from '../../../src/protocol/message.ts';
-import { beliefMs, reservedLeaseOf } from '../../../src/protocol/timing.ts';
-import { Actor, fence, LAN, type StageOptions } from './stage.ts';
 
-const PAD = 3;
-const DOCKED_MS = 180_000;
+import { describe, expect, it } from 'vitest';
+import type { Enter } from '../../../src/protocol/message.ts';
+import { beliefMs, reservedLeaseOf } from '../../../src/protocol/timing.ts';
+import * as msg from './messages.ts';
+import { Actor, DOCKED_MS, fence, LAN, PAD, type StageOptions } from './stage.ts';
+
 const timing = { ...LAN, dockedLeaseMs: DOCKED_MS };
 const ENTRY = fence(5, 11);
 
-const enter = (attempt: number, at = ENTRY): Enter => ({
-  kind: 'enter',
-  pad: 0,
-  fence: at,
-  attempt,
-  released: null,
-});
+const enter = (attempt: number, at = ENTRY): Enter => msg.enter(at, attempt);
 const docked = (attempt = 2): Enter => ({ ...enter(attempt), isDocked: true });
 /** Of the answers to ENTERs, without what the pad says unasked. */
 const reasons = (pad: Actor) =>
@@ -55,7 +49,7 @@ describe('a docked lease', () => {
     ['ends with a later EXIT of the same incarnation', 1, []],
     ['outlasts an EXIT of a later incarnation, whose body may still be docked', 2, ['occupied']],
   ])('%s', (_, boot, refusals) => {
-    const pad = granting().hear(0, { kind: 'exit', pad: 0, fence: fence(5, 15) }, boot);
+    const pad = granting().hear(0, msg.exit(fence(5, 15)), boot);
     expect(reasons(pad.hear(1, enter(1, fence(5, 17))))).toEqual(refusals);
   });
 
@@ -68,23 +62,15 @@ describe('a docked lease', () => {
 
   it('is not renewed once another acceptor has revoked it', () => {
     const guard = granting(1, { guard: 'robots' });
-    const entry = { pad: 0, robot: 0, fence: ENTRY, attempt: 0 };
-    guard.hear(2, {
-      kind: 'refuse',
-      ...entry,
-      reason: 'released',
-      highest: fence(6, 0),
-      waitMs: 0,
-    });
+    guard.hear(2, msg.refuse('released', ENTRY, fence(6, 0), { attempt: 0 }));
     expect(reasons(guard.hear(0, docked(3)))).toEqual(['released']);
   });
 
   it('costs one save when it begins and one when it ends', () => {
-    const pad = Actor.ready(PAD, { timing }).hear(0, enter(1));
-    pad.outputs = [];
+    const pad = Actor.ready(PAD, { timing }).hear(0, enter(1)).forget();
     for (let attempt = 2; attempt < 20; attempt += 1) pad.hear(0, docked(attempt)).wait(10_000);
-    pad.hear(0, { kind: 'exit', pad: 0, fence: ENTRY });
-    expect(pad.outputs.filter((output) => output.do === 'persist')).toHaveLength(2);
+    pad.hear(0, msg.exit(ENTRY));
+    expect(pad.all('persist')).toHaveLength(2);
     expect(pad.disk.acceptors[0]).toEqual({
       ceiling: fence(5, 75),
       leaseMs: LAN.leaseMs,
@@ -125,16 +111,10 @@ describe('after a restart the acceptor', () => {
 
 describe('a robot', () => {
   const admit = (robot: Actor, from: number, leaseMs: number, { attempt, fence: at }: Enter) =>
-    robot.hear(from, { kind: 'admit', pad: 0, robot: 0, fence: at, attempt, leaseMs });
-
-  function holding(options: StageOptions = {}): Actor {
-    const robot = Actor.ready(0, { timing, ...options }).step({ type: 'want', pad: 0, urgency: 0 });
-    const token = { fence: fence(5, 10), released: null, lastServed: [0, 0, 0], queue: [] };
-    return robot.hear(1, { kind: 'token', pad: 0, to: 0, toBoot: 1, ...token } satisfies Message);
-  }
+    robot.hear(from, msg.admit(at, attempt, { leaseMs }));
 
   it('asks for the docked lease when it docks, and renews it every ten seconds', () => {
-    const robot = holding();
+    const robot = Actor.asking({ timing });
     admit(robot, PAD, LAN.leaseMs, robot.messages('enter')[0]!);
     const [asked] = robot.step({ type: 'docked', pad: 0 }).messages('enter');
     expect(asked).toMatchObject({ attempt: 2, isDocked: true });
@@ -143,7 +123,7 @@ describe('a robot', () => {
   });
 
   it('relies only on a lease that a whole quorum has granted', () => {
-    const robot = holding({ guard: 'robots' });
+    const robot = Actor.asking({ timing, guard: 'robots' });
     admit(robot, 1, LAN.leaseMs, robot.messages('enter')[0]!).wait(10);
     const [asked] = robot.step({ type: 'docked', pad: 0 }).messages('enter');
     const leftMs = () => robot.pad().entry!.untilMs! - robot.now;
@@ -155,7 +135,7 @@ describe('a robot', () => {
   });
 
   it('keeps its turn twice when its lease is not renewed, and then lets the next robot go', () => {
-    const robot = holding().hear(2, { kind: 'request', pad: 0, epoch: 5, n: 1, urgency: 0 });
+    const robot = Actor.asking({ timing }).hear(2, msg.request(5));
     const after = [1, 2, 3].map(() => {
       admit(robot, PAD, LAN.leaseMs, enter(1, robot.pad().entry!.fence)).take();
       robot.step({ type: 'leave', pad: 0, reason: 'not-renewed', resumes: true });

@@ -1,50 +1,30 @@
 /** A robot's entry: which ADMITs count, and until when the pad may be occupied. */
+
 import { describe, expect, it } from 'vitest';
 import type { Admit, TokenPass } from '../../../src/protocol/message.ts';
 import { beliefMs } from '../../../src/protocol/timing.ts';
-import { Actor, fence, LAN, type StageOptions } from './stage.ts';
+import * as msg from './messages.ts';
+import { Actor, fence, LAN, PAD, type StageOptions } from './stage.ts';
 
-const PAD = 3;
 const BELIEF = beliefMs(LAN.leaseMs, LAN.drift);
 
-const admit = (attempt: number, change: Partial<Admit> = {}): Admit => ({
-  kind: 'admit',
-  pad: 0,
-  robot: 0,
-  fence: fence(5, 11),
-  attempt,
-  leaseMs: LAN.leaseMs,
-  ...change,
-});
+const admit = (attempt: number, change: Partial<Admit> = {}): Admit =>
+  msg.admit(fence(5, 11), attempt, change);
 
-const pass = (change: Partial<TokenPass> = {}): TokenPass => ({
-  kind: 'token',
-  pad: 0,
-  to: 0,
-  toBoot: 1,
-  fence: fence(5, 10),
-  released: null,
-  lastServed: [0, 0, 0],
-  queue: [],
-  ...change,
-});
+const pass = (change: Partial<TokenPass> = {}): TokenPass => msg.token(fence(5, 10), change);
 
 /** r1 wants the pad, got the token at (5,10), and has sent ENTER (5,11) #1 just now. */
-function asking(options: StageOptions = {}): Actor {
-  const robot = Actor.ready(0, options).step({ type: 'want', pad: 0, urgency: 0 }).hear(1, pass());
-  robot.outputs = [];
-  return robot;
-}
+const asking = (options: StageOptions = {}): Actor => Actor.asking(options).forget();
 
 /** The moments, in milliseconds from now, until which it was told that it may be inside. */
 function beliefs(robot: Actor, from: number): number[] {
-  const untils = robot.outputs.flatMap((output) =>
-    output.do === 'event' && (output.event.event === 'enter' || output.event.event === 'renew')
-      ? [output.event.untilMs - from]
-      : [],
-  );
-  robot.outputs = [];
-  return untils;
+  return robot.outputs
+    .splice(0)
+    .flatMap((output) =>
+      output.do === 'event' && (output.event.event === 'enter' || output.event.event === 'renew')
+        ? [output.event.untilMs - from]
+        : [],
+    );
 }
 
 describe('an ADMIT', () => {
@@ -115,10 +95,9 @@ describe('at a passive pad, a quorum', () => {
   function askingWithoutOwn(): Actor {
     const robot = Actor.ready(0, alone);
     robot.pad().acceptor!.noteSensors(null, true);
-    robot.step({ type: 'want', pad: 0, urgency: 0 });
+    robot.want();
     robot.hear(1, pass({ lastServed: [0, 0, 0, 0, 0] }));
-    robot.outputs = [];
-    return robot;
+    return robot.forget();
   }
 
   it('does not combine admissions from different attempts', () => {
@@ -176,7 +155,7 @@ describe('at a passive pad, a quorum', () => {
   });
 
   it('includes the requesting robot', () => {
-    const robot = Actor.ready(0, passive).step({ type: 'want', pad: 0, urgency: 0 });
+    const robot = Actor.ready(0, passive).want();
     robot.hear(1, pass({ lastServed: [0, 0, 0, 0, 0] }));
     robot.hear(1, admit(1));
     expect(robot.pad().entry!.untilMs).toBeNull();
@@ -187,8 +166,7 @@ describe('at a passive pad, a quorum', () => {
 
 describe('a lease', () => {
   it('is renewed after a third of its duration, with retries while unanswered', () => {
-    const robot = asking().hear(PAD, admit(1));
-    robot.outputs = [];
+    const robot = asking().hear(PAD, admit(1)).forget();
     const startMs = robot.now;
     robot.wait(LAN.leaseMs / 3 - 1);
     expect(robot.messages('enter')).toEqual([]);
@@ -203,7 +181,7 @@ describe('a lease', () => {
   it('that is not renewed makes the robot leave in time, and then expires', () => {
     const robot = asking({ undockMs: 300 }).hear(PAD, admit(1));
     const startMs = robot.now;
-    robot.outputs = [];
+    robot.forget();
     robot.wait(BELIEF - 300 - LAN.slotMs - 1);
     expect(robot.take(/must-leave|exited/)).toEqual([]);
     robot.wait(1);
@@ -221,8 +199,7 @@ describe('a lease', () => {
   });
 
   it('expires before anything else happens if a frozen process resumes late (S1)', () => {
-    const robot = asking().hear(PAD, admit(1));
-    robot.outputs = [];
+    const robot = asking().hear(PAD, admit(1)).forget();
     robot.now += 10_000;
     robot.hear(PAD, admit(1));
     expect(robot.take(/exit|renew|enter/).slice(0, 2)).toEqual([
@@ -237,7 +214,7 @@ describe('a robot that may still be on the pad after its lease', () => {
   const admitted = (): Actor => asking().hear(PAD, admit(1));
 
   it('passes the token on without a release', () => {
-    const robot = admitted().hear(1, { kind: 'request', pad: 0, epoch: 5, n: 1, urgency: 0 });
+    const robot = admitted().hear(1, msg.request(5));
     expect(robot.wait(BELIEF).messages('token')).toMatchObject([{ to: 1, released: null }]);
   });
 
@@ -249,9 +226,9 @@ describe('a robot that may still be on the pad after its lease', () => {
 
   const askingAgain = (): Actor =>
     admitted()
-      .hear(1, { kind: 'request', pad: 0, epoch: 5, n: 1, urgency: 0 })
+      .hear(1, msg.request(5))
       .wait(BELIEF)
-      .step({ type: 'want', pad: 0, urgency: 0 })
+      .want()
       .hear(1, pass({ fence: fence(5, 14), released: fence(5, 13) }));
   const stale = {
     kind: 'refuse',
@@ -308,8 +285,8 @@ describe('an orphaned entry: a newer token was minted', () => {
 
   it('lasts until its lease expires, without renewal or token pass (section 7)', () => {
     const robot = asking().hear(PAD, admit(1));
-    robot.hear(1, { kind: 'request', pad: 0, epoch: 5, n: 1, urgency: 0 }).hear(2, beat);
-    robot.outputs = [];
+    robot.hear(1, msg.request(5)).hear(2, beat);
+    robot.forget();
     robot.wait(BELIEF);
     expect(robot.take(/enter|token|exit|must/)).toEqual([
       expect.stringContaining('- must-leave pad=0'),
@@ -331,7 +308,7 @@ describe('an orphaned entry: a newer token was minted', () => {
     const untilMs = robot.pad().entry!.untilMs!;
     // The leader believed somebody else, and serves the robot's old request.
     robot.wait(100).hear(2, pass({ fence: fence(6, 2) }));
-    robot.outputs = [];
+    robot.forget();
     robot.wait(untilMs - robot.now);
     // Somebody has to tell the body to leave, and that its lease is over.
     const outputs = robot.take(/must-leave|exit/);
@@ -351,12 +328,11 @@ it('turns that newer tokens cut short add up, until the silent pad counts as out
 });
 
 it('a holder that was refused asks again when the former occupant repeats its EXIT', () => {
-  const exit = { kind: 'exit', pad: 0, fence: fence(4, 9) } as const;
-  const refusal = { reason: 'occupied', highest: fence(4, 9), waitMs: 145_000 } as const;
+  const exit = msg.exit(fence(4, 9));
   const robot = asking()
     .hear(2, exit)
     .wait(1)
-    .hear(PAD, { kind: 'refuse', pad: 0, robot: 0, fence: fence(5, 11), attempt: 2, ...refusal });
-  robot.outputs = [];
+    .hear(PAD, msg.refuse('occupied', fence(5, 11), fence(4, 9), { attempt: 2, waitMs: 145_000 }))
+    .forget();
   expect(robot.hear(2, exit).wait(1).messages('enter')).toMatchObject([{ attempt: 3 }]);
 });

@@ -1,24 +1,19 @@
 /** Leases and epochs that have been overtaken give nobody the pad. */
+
 import { describe, expect, it } from 'vitest';
 import type { Enter } from '../../../src/protocol/message.ts';
 import { beliefMs } from '../../../src/protocol/timing.ts';
-import { Actor, fence, LAN } from './stage.ts';
+import * as msg from './messages.ts';
+import { Actor, fence, LAN, PAD } from './stage.ts';
 
-const PAD = 3;
 const timing = { ...LAN, dockedLeaseMs: 180_000 };
 
-const enter = (attempt: number, at = fence(5, 11)): Enter => ({
-  kind: 'enter',
-  pad: 0,
-  fence: at,
-  attempt,
-  released: null,
-});
+const enter = (attempt: number, at = fence(5, 11)): Enter => msg.enter(at, attempt);
 const docked = (attempt: number): Enter => ({ ...enter(attempt), isDocked: true });
 
 /** The acceptor's answer to an ENTER of r1: `admit`, or the reason for the refusal. */
 function answerTo(pad: Actor, asked: Enter): string[] {
-  pad.outputs = [];
+  pad.forget();
   return pad.hear(0, asked).outputs.flatMap((output) => {
     if (output.do !== 'send') return [];
     const { message } = output;
@@ -31,7 +26,7 @@ describe('an acceptor', () => {
   it('does not renew a lease once a higher fence has been released', () => {
     const pad = Actor.ready(PAD).hear(0, enter(1));
     expect(answerTo(pad, enter(2))).toEqual(['admit']);
-    pad.hear(1, { kind: 'exit', pad: 0, fence: fence(5, 13) });
+    pad.hear(1, msg.exit(fence(5, 13)));
     expect(answerTo(pad, enter(3))).toEqual(['stale']);
     expect(pad.pad().acceptor!.lease).toMatchObject({ robot: 0 });
   });
@@ -60,17 +55,14 @@ describe('an acceptor', () => {
 
 describe('a robot', () => {
   it('stops relying on its lease when it expires, though its role never leaves', () => {
-    const robot = Actor.ready(0).step({ type: 'want', pad: 0, urgency: 0 });
-    const token = { fence: fence(5, 10), released: null, lastServed: [0, 0, 0], queue: [] };
-    robot.hear(1, { kind: 'token', pad: 0, to: 0, toBoot: 1, ...token });
+    const robot = Actor.asking();
     const { attempt, fence: entry } = robot.messages('enter')[0]!;
     const { leaseMs, drift } = LAN;
-    robot.hear(PAD, { kind: 'admit', pad: 0, robot: 0, fence: entry, attempt, leaseMs });
-    const exits = () => robot.outputs.filter((output) => output.do === 'exited');
+    robot.hear(PAD, msg.admit(entry, attempt, { leaseMs }));
     robot.wait(beliefMs(leaseMs, drift) - 1);
-    expect(exits()).toEqual([]);
+    expect(robot.all('exited')).toEqual([]);
     robot.wait(2);
-    expect(exits()).toEqual([{ do: 'exited', pad: 0, reason: 'lease-over' }]);
+    expect(robot.all('exited')).toEqual([{ do: 'exited', pad: 0, reason: 'lease-over' }]);
     expect(robot.pad().entry).toBeNull();
   });
 

@@ -1,7 +1,9 @@
 /** Admission with the guard `hub`: its quorums, and robots that know nothing of earlier leases. */
+
 import { describe, expect, it } from 'vitest';
 import { type Enter, freshDurable } from '../../../src/protocol/index.ts';
 import { HubSwarm, K, R1, R2, R3 } from './hub-swarm.ts';
+import * as msg from './messages.ts';
 import { fence } from './stage.ts';
 
 /** Long enough for a new leader or for the hub's own token, and shorter than a docked lease. */
@@ -10,36 +12,26 @@ const SOON_MS = K / 2;
 describe('a robot is admitted', () => {
   it.each([2, 3])('by the hub and itself, with the others of %i robots off', (robots) => {
     const swarm = new HubSwarm({ robots }).stop(...[R2, R3].slice(0, robots - 1));
-    expect(swarm.want(R1).admissionMs(R1, SOON_MS)).not.toBeNull();
+    expect(swarm.admits(R1, SOON_MS)).toBe(true);
   });
 
   it.each([1, 2, 3])('by all %i robots, with the hub off', (robots) => {
     const swarm = new HubSwarm({ robots });
-    expect(swarm.stop(swarm.hub).want(R1).admissionMs(R1, SOON_MS)).not.toBeNull();
+    expect(swarm.stop(swarm.hub).admits(R1, SOON_MS)).toBe(true);
   });
 });
 
 describe('no robot is admitted', () => {
   it('by all robots but one', () => {
     const swarm = new HubSwarm({ robots: 3 });
-    expect(
-      swarm
-        .stop(swarm.hub, R2)
-        .want(R1)
-        .admissionMs(R1, 2 * K),
-    ).toBeNull();
+    expect(swarm.stop(swarm.hub, R2).admits(R1, 2 * K)).toBe(false);
     expect(swarm.sent(R3, 'admit')).not.toEqual([]);
   });
 
   it('by the hub alone', () => {
     const swarm = new HubSwarm({ robots: 2, visitors: 1 });
     const visitor = swarm.hub + 1;
-    expect(
-      swarm
-        .stop(R1, R2)
-        .want(visitor)
-        .admissionMs(visitor, 2 * K),
-    ).toBeNull();
+    expect(swarm.stop(R1, R2).admits(visitor, 2 * K)).toBe(false);
     expect(swarm.sent(swarm.hub, 'admit')).not.toEqual([]);
   });
 
@@ -48,7 +40,7 @@ describe('no robot is admitted', () => {
     swarm.loses = ({ message }, to) => message.kind === 'mandate' && to === R2;
     for (const member of [R1, R2, swarm.hub]) swarm.start(member, { guard: 'hub' });
     swarm.wait(10_000).stop(swarm.hub);
-    expect(swarm.want(R1).admissionMs(R1, K)).toBeNull();
+    expect(swarm.admits(R1, K)).toBe(false);
     const flags = (robot: number) =>
       new Set(swarm.sent(robot, 'admit').map(({ message }) => message.needsController));
     expect([flags(R1), flags(R2)]).toEqual([new Set([undefined]), new Set([true])]);
@@ -56,14 +48,8 @@ describe('no robot is admitted', () => {
 });
 
 describe('ENTER', () => {
-  const enter = (roster?: number): Enter => ({
-    kind: 'enter',
-    pad: 0,
-    fence: fence(50, 1),
-    attempt: 1,
-    released: null,
-    ...(roster !== undefined && { roster }),
-  });
+  const enter = (roster?: number): Enter =>
+    msg.enter(fence(50, 1), 1, { ...(roster !== undefined && { roster }) });
 
   /** The answers of the hub and of r2. */
   function answers(swarm: HubSwarm, from: number, message: Enter): string[] {
@@ -102,7 +88,7 @@ describe('ENTER', () => {
   it('without a version is refused from a visitor, however long it waits', () => {
     const swarm = new HubSwarm({ robots: 2, visitors: 1 });
     const visitor = swarm.hub + 1;
-    swarm.start(visitor, { guard: 'controller' }).wait(1000).away = [R1, R2];
+    swarm.start(visitor, { guard: 'controller' }).wait(1000).island = [R1, R2];
     swarm
       .dock(R1)
       .want(visitor)
@@ -115,8 +101,8 @@ describe('ENTER', () => {
     const swarm = new HubSwarm({ robots: 2, visitors: 1 });
     const { hub } = swarm;
     const visitor = hub + 1;
-    swarm.start(visitor, { guard: 'controller' }).wait(1000).away = [hub];
-    swarm.dock(R1).away = [R1];
+    swarm.start(visitor, { guard: 'controller' }).wait(1000).island = [hub];
+    swarm.dock(R1).island = [R1];
     swarm.want(visitor).wait(100).step(hub, { type: 'service', pad: 0, service: 'draining' });
     swarm.wait(SOON_MS);
     expect(swarm.sent(R2, 'recall')).not.toEqual([]);
@@ -128,8 +114,8 @@ describe('ENTER', () => {
 /** All robots have admitted r1 while the hub was out of range. Now r1 is. */
 function withUnknownOccupant(): HubSwarm {
   const swarm = new HubSwarm({ robots: 2 });
-  swarm.away = [swarm.hub];
-  swarm.dock(R1).away = [R1];
+  swarm.island = [swarm.hub];
+  swarm.dock(R1).island = [R1];
   return swarm;
 }
 
@@ -144,7 +130,7 @@ describe('a robot with a new disk', () => {
   it('does not admit without the hub, although it has heard the mandate', () => {
     const swarm = new HubSwarm({ robots: 3 }).start(R2, { disk: freshDurable(7) });
     expect(swarm.wait(2 * K).sent(swarm.hub, 'mandate')).not.toEqual([]);
-    expect(swarm.stop(swarm.hub).want(R1).admissionMs(R1, K)).toBeNull();
+    expect(swarm.stop(swarm.hub).admits(R1, K)).toBe(false);
     expect(swarm.sent(R2, 'admit').at(-1)!.message.needsController).toBe(true);
   });
 });
@@ -159,7 +145,7 @@ it('a robot that learns that its disk is a backup stops using the mandate on it'
     .wait(5000)
     .start(R2, { disk: backup })
     .wait(2 * K);
-  expect(swarm.stop(swarm.hub).want(R1).admissionMs(R1, K)).toBeNull();
+  expect(swarm.stop(swarm.hub).admits(R1, K)).toBe(false);
   expect(swarm.sent(R2, 'admit').at(-1)!.message.needsController).toBe(true);
 });
 
@@ -167,9 +153,9 @@ describe('a robot whose line is deleted', () => {
   it('is not admitted by a hub with a new disk, although both have missed its removal', () => {
     const swarm = new HubSwarm({ robots: 3 }).stop(R2);
     swarm.step(R3, { type: 'change', change: { do: 'remove', place: R2 } }).wait(10_000);
-    swarm.stop(swarm.hub).dock(R1).away = [R1, R3];
+    swarm.stop(swarm.hub).dock(R1).island = [R1, R3];
     swarm.start(swarm.hub, { disk: freshDurable(7), unlisted: R2 }).start(R2);
-    expect(swarm.want(R2).admissionMs(R2, 3 * K)).toBeNull();
+    expect(swarm.admits(R2, 3 * K)).toBe(false);
     expect(swarm.sent(R2, 'enter')).not.toEqual([]);
     expect(swarm.admitted).toEqual([R1]);
   });
@@ -182,12 +168,7 @@ describe('a robot whose line is deleted', () => {
     const added = { do: 'add', place: R2, id: 'r2', rank: 2, disk: swarm.disks[R2]!.disk } as const;
     for (const change of [{ do: 'remove', place: R2 } as const, added])
       swarm.step(R3, { type: 'change', change }).wait(2 * K);
-    expect(
-      swarm
-        .stop(R1, R3)
-        .want(R2)
-        .admissionMs(R2, 2 * K),
-    ).not.toBeNull();
+    expect(swarm.stop(R1, R3).admits(R2, 2 * K)).toBe(true);
   });
 });
 
@@ -206,7 +187,7 @@ describe('an added robot', () => {
     swarm.loses = ({ from }, to) => from === R1 && to > R2;
     swarm.stop(swarm.hub).dock(R1).start(swarm.hub).wait(3000);
     const added = withAddedRobot(swarm);
-    swarm.away = [R1, R2];
+    swarm.island = [R1, R2];
     expect(swarm.want(added).admissionMs(added, 2 * K)).toBeGreaterThanOrEqual(K - 100);
     expect(swarm.admitted).toEqual([added]);
   });
@@ -214,7 +195,7 @@ describe('an added robot', () => {
   it('waits that long even after a restart at which all robots report no lease', () => {
     const swarm = new HubSwarm({ robots: 2 });
     const added = withAddedRobot(swarm);
-    swarm.start(added).wait(1000).away = [R1, R2];
+    swarm.start(added).wait(1000).island = [R1, R2];
     expect(swarm.want(added).admissionMs(added, 2 * K)).toBeGreaterThanOrEqual(K - 1100);
   });
 

@@ -1,6 +1,8 @@
 /** Starting again: witnesses, lost disks, boots. r1 starts; r2, r3 and p1 (index 3) are there. */
+
 import { describe, expect, it } from 'vitest';
 import type { Message } from '../../../src/protocol/message.ts';
+import * as msg from './messages.ts';
 import { Actor, fence, LAN, line, type StageOptions } from './stage.ts';
 
 const NEW: StageOptions = { durable: { standing: 'joining', disk: 55, peers: {} } };
@@ -68,8 +70,8 @@ describe('a new disk', () => {
 
   it('with too few replies charges under an unused boot number, but cannot vote or admit', () => {
     const robot = new Actor(0, { ...NEW, robots: 5 });
-    robot.hear(1, welcome(robot)).step({ type: 'want', pad: 0, urgency: 0 });
-    robot.hear(1, { kind: 'hold', pad: 0, fence: fence(4, 7), asking: [] });
+    robot.hear(1, welcome(robot)).want();
+    robot.hear(1, msg.hold(fence(4, 7)));
     robot.wait(LAN.leaseMs / 2);
     expect(robot.messages('request')).toEqual([]);
     robot.wait(5 * LAN.leaseMs);
@@ -78,10 +80,8 @@ describe('a new disk', () => {
     expect(robot.messages('request').length).toBeGreaterThan(0);
     const { boot } = robot.disk;
     expect([standing(robot), boot > 1000]).toEqual(['joining', true]);
-    const token = (toBoot: number): Message => ({
-      ...{ kind: 'token', pad: 0, to: 0, toBoot, fence: fence(4, 8) },
-      ...{ released: null, lastServed: [0, 0, 0, 0, 0], queue: [] },
-    });
+    const token = (toBoot: number): Message =>
+      msg.token(fence(4, 8), { toBoot, lastServed: [0, 0, 0, 0, 0] });
     robot.hear(1, token(1));
     expect(robot.pad().entry).toBeNull();
     robot.hear(1, token(boot));
@@ -94,8 +94,8 @@ describe('a new disk', () => {
   });
 
   it('gives peers time to reply if its HELLO was sent late, as with a full disk', () => {
-    const robot = new Actor(0, { ...NEW, robots: 5 }).step({ type: 'want', pad: 0, urgency: 0 });
-    robot.hear(1, { kind: 'hold', pad: 0, fence: fence(4, 7), asking: [] });
+    const robot = new Actor(0, { ...NEW, robots: 5 }).want();
+    robot.hear(1, msg.hold(fence(4, 7)));
     robot.wait(20 * LAN.leaseMs).take();
     robot.hear(1, welcome(robot)).wait(LAN.leaseMs);
     expect(robot.take(/alarm/)).toEqual([]);
@@ -105,7 +105,7 @@ describe('a new disk', () => {
 
   it('requests a pad with a controller even if the swarm is not running yet', () => {
     const robot = new Actor(0, { ...NEW, robots: 5 });
-    robot.hear(5, welcome(robot)).step({ type: 'want', pad: 0, urgency: 0 });
+    robot.hear(5, welcome(robot)).want();
     expect(robot.wait(10_000).messages('request')).not.toEqual([]);
     expect(standing(robot)).toBe('joining');
     expect(robot.disk.boot).toBeGreaterThan(1000);
@@ -113,7 +113,7 @@ describe('a new disk', () => {
 
   it('waits for the rest of a new swarm if robots guard the pad', () => {
     const robot = new Actor(0, { ...NEW, robots: 5, guard: 'robots' });
-    robot.hear(1, welcome(robot)).step({ type: 'want', pad: 0, urgency: 0 });
+    robot.hear(1, welcome(robot)).want();
     robot.wait(60_000);
     expect(robot.messages('request')).toEqual([]);
     expect([standing(robot), robot.disk.boot]).toEqual(['joining', 1]);
@@ -195,11 +195,7 @@ describe('a member that lost its disk', () => {
   }
 
   /** A robot whose first HELLO can still be heard. */
-  function wiped(): Actor {
-    const robot = new Actor(0, NEW);
-    robot.wait(LAN.beatMs);
-    return robot;
-  }
+  const wiped = (): Actor => new Actor(0, NEW).wait(LAN.beatMs);
 
   it('exceeds the boot number of its previous incarnation', () => {
     const robot = wiped();
@@ -232,11 +228,8 @@ describe('a member that lost its disk', () => {
 
   it('reports being off the pad only with the disk that acquired the leases', () => {
     const hello = (options: StageOptions): boolean[] => {
-      const robot = new Actor(0, options);
-      return robot
-        .wait(2000)
-        .messages('hello')
-        .map((message) => message.offPad);
+      const hellos = new Actor(0, options).wait(2000).messages('hello');
+      return hellos.map((message) => message.offPad);
     };
     expect(hello({})).toContain(true);
     expect(hello({ offPad: false })).not.toContain(true);
@@ -396,9 +389,10 @@ describe('unverified peers', () => {
 });
 
 describe('a member whose duplicate was mistaken for its next incarnation', () => {
+  const hello = { kind: 'hello', nonce: 5, disk: 99, offPad: true } as const;
+
   it('announces itself to the duplicate', () => {
     const first = Actor.ready(0);
-    const hello = { kind: 'hello', nonce: 5, disk: 99, offPad: true } as const;
     first.step({ type: 'own-hello', boot: 9, hello });
     expect(first.messages('welcome')[0]).toMatchObject({ answers: [{ to: 0, nonce: 5 }] });
   });
@@ -406,7 +400,6 @@ describe('a member whose duplicate was mistaken for its next incarnation', () =>
   it("exceeds the duplicate's boot number, so that its frames are accepted again", () => {
     const first = Actor.ready(0);
     const { boot } = first.disk;
-    const hello = { kind: 'hello', nonce: 5, disk: 99, offPad: true } as const;
     first.step({ type: 'own-hello', boot: boot + 3, hello });
     expect(first.disk.boot).toBe(boot + 4);
     // It may stand on a pad: its own new boot must not free that.
@@ -416,7 +409,6 @@ describe('a member whose duplicate was mistaken for its next incarnation', () =>
   it("keeps its boot number if the duplicate's is lower", () => {
     const first = Actor.ready(0, { durable: { boot: 7 } });
     const { boot } = first.disk;
-    const hello = { kind: 'hello', nonce: 5, disk: 99, offPad: true } as const;
     first.step({ type: 'own-hello', boot: 1, hello });
     expect(first.disk.boot).toBe(boot);
   });
@@ -424,16 +416,15 @@ describe('a member whose duplicate was mistaken for its next incarnation', () =>
 
 describe('a replay of a later boot from a lost disk', () => {
   const hello = { kind: 'hello', nonce: 5, disk: 99, offPad: true } as const;
+  const answers = [{ to: 2, nonce: 1, boot: 0, otherDisk: false }];
   /** Lost its disk, was told so, and runs in a boot of its own since. */
   const outsider = () => Actor.ready(0, { durable: { boot: 7, standing: 'outsider' } });
   const beyond = (robot: Actor) => robot.wait(10 * LAN.slotMs).disk.boot;
 
   it('in a HELLO, WELCOME or TOKEN makes the member exceed that boot number', () => {
     expect(beyond(outsider().step({ type: 'own-hello', boot: 20, hello }))).toBe(21);
-    const answers = [{ to: 2, nonce: 1, boot: 0, otherDisk: false }];
     expect(beyond(outsider().hear(0, { kind: 'welcome', answers }, 20))).toBe(21);
-    const pass = { kind: 'token', pad: 0, to: 0, toBoot: 20, fence: fence(5, 10) } as const;
-    const token = { ...pass, released: null, lastServed: [0, 0, 0], queue: [] };
+    const token = msg.token(fence(5, 10), { toBoot: 20 });
     expect(beyond(outsider().hear(1, token))).toBe(21);
   });
 
@@ -442,7 +433,6 @@ describe('a replay of a later boot from a lost disk', () => {
     expect(beyond(outsider().step({ type: 'own-hello', boot: 3, hello }))).toBe(boot);
     const own = { ...hello, disk };
     expect(beyond(outsider().step({ type: 'own-hello', boot: 20, hello: own }))).toBe(boot);
-    const answers = [{ to: 2, nonce: 1, boot: 0, otherDisk: false }];
     expect(beyond(outsider().hear(0, { kind: 'welcome', answers }, boot))).toBe(boot);
   });
 
@@ -455,7 +445,6 @@ describe('a replay of a later boot from a lost disk', () => {
   it('does not affect a full member, whose disk records all its boots', () => {
     const member = Actor.ready(0, { durable: { boot: 7 } });
     const { boot } = member.disk;
-    const answers = [{ to: 2, nonce: 1, boot: 0, otherDisk: false }];
     expect(beyond(member.hear(0, { kind: 'welcome', answers }, 20))).toBe(boot);
   });
 });

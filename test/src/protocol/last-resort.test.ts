@@ -1,10 +1,11 @@
 /** When a pad's controller issues a token itself, and to whom. */
+
 import { expect, it } from 'vitest';
 import { isControllerFence } from '../../../src/protocol/fence.ts';
 import type { Message, TokenPass } from '../../../src/protocol/message.ts';
-import { Actor, fence, LAN } from './stage.ts';
+import * as msg from './messages.ts';
+import { Actor, fence, LAN, PAD } from './stage.ts';
 
-const PAD = 3;
 const TIMEOUT_MS = 20 * LAN.beatMs;
 const EVERY_MS = 500;
 
@@ -12,8 +13,7 @@ const EVERY_MS = 500;
 function ask(pad: Actor, robots: readonly number[], forMs: number, also?: Message): TokenPass[] {
   for (let ms = 0; ms <= forMs; ms += EVERY_MS) {
     if (also) pad.hear(2, also);
-    for (const robot of robots)
-      pad.hear(robot, { kind: 'request', pad: 0, epoch: 5, n: 1, urgency: 0 });
+    for (const robot of robots) pad.hear(robot, msg.request(5));
     pad.wait(EVERY_MS);
   }
   return [...new Set(pad.messages('token'))];
@@ -37,7 +37,7 @@ it('a controller waits three times as long to issue a token while it hears a lea
 
 it('not under a lease, in quarantine, or on hold', () => {
   const leased = Actor.ready(PAD, { timing: { ...LAN, leaseMs: 60_000 } });
-  leased.hear(2, { kind: 'enter', pad: 0, fence: fence(5, 2), attempt: 1, released: null });
+  leased.hear(2, msg.enter(fence(5, 2)));
   const starting = new Actor(PAD, { timing: { ...LAN, leaseMs: 60_000 } });
   const held = Actor.ready(PAD).step({ type: 'service', pad: 0, service: 'held' });
   for (const pad of [leased, starting, held]) expect(ask(pad, [0], 50_000)).toEqual([]);
@@ -58,20 +58,15 @@ it('to the next robot, and ever more rarely, when one does not use it', () => {
 it("a controller voids its token together with a leader's token of the same epoch", () => {
   const pad = Actor.ready(PAD);
   const { epoch, counter } = ask(pad, [0], TIMEOUT_MS)[0]!.fence;
-  const entry = { kind: 'enter', pad: 0, attempt: 1, released: null } as const;
-  pad
-    .hear(1, { ...entry, fence: fence(epoch, 2) })
-    .hear(0, { ...entry, fence: fence(epoch, counter + 1) });
+  pad.hear(1, msg.enter(fence(epoch, 2))).hear(0, msg.enter(fence(epoch, counter + 1)));
   const voided = { reason: 'stale', highest: fence(epoch + 1, 0) };
   expect(pad.messages('refuse')).toMatchObject([voided, voided]);
 });
 
 it("a robot accepts no token from another pad's controller", () => {
   const taken = [PAD, PAD + 1].map((from) => {
-    const robot = Actor.ready(0, { pads: 2 }).step({ type: 'want', pad: 0, urgency: 0 });
-    const token = { fence: fence(6, 2 ** 30), released: null, lastServed: [0, 0, 0], queue: [] };
-    return robot.hear(from, { kind: 'token', pad: 0, to: 0, toBoot: 1, ...token }).messages('enter')
-      .length;
+    const robot = Actor.ready(0, { pads: 2 }).want();
+    return robot.hear(from, msg.token(fence(6, 2 ** 30))).messages('enter').length;
   });
   expect(taken).toEqual([1, 0]);
 });
@@ -81,10 +76,10 @@ it('a controller issues no token while robots take turns and ENTERs overtake TOK
   for (let turn = 1; turn <= 12; turn += 1) {
     const robot = turn % 3;
     const released = turn === 1 ? null : fence(5, 2 * turn - 2);
-    pad.hear(robot, { kind: 'enter', pad: 0, fence: fence(5, 2 * turn), attempt: 1, released });
+    pad.hear(robot, msg.enter(fence(5, 2 * turn), 1, { released }));
     // The robot asks again, and its release sometimes arrives before the next ENTER.
-    pad.hear(robot, { kind: 'request', pad: 0, epoch: 5, n: turn + 1, urgency: 0 });
-    if (turn % 10 === 0) pad.hear(robot, { kind: 'exit', pad: 0, fence: fence(5, 2 * turn) });
+    pad.hear(robot, msg.request(5, turn + 1));
+    if (turn % 10 === 0) pad.hear(robot, msg.exit(fence(5, 2 * turn)));
   }
   expect(pad.messages('token')).toEqual([]);
   expect(pad.pad().acceptor!.lease!.fence).toEqual(fence(5, 24));
@@ -92,10 +87,9 @@ it('a controller issues no token while robots take turns and ENTERs overtake TOK
 
 it('the controller issues a token to a robot that has lost two turns behind the occupant', () => {
   const pad = Actor.ready(PAD);
-  const entry = { kind: 'enter', pad: 0, attempt: 1, released: null } as const;
-  pad.hear(2, { ...entry, fence: fence(5, 2) });
-  for (const epoch of [6, 7]) pad.hear(0, { ...entry, fence: fence(epoch, 2) });
-  pad.hear(0, { kind: 'request', pad: 0, epoch: 8, n: 2, urgency: 0 });
-  pad.wait(2 * LAN.leaseMs).hear(1, { ...entry, fence: fence(8, 2) });
+  pad.hear(2, msg.enter(fence(5, 2)));
+  for (const epoch of [6, 7]) pad.hear(0, msg.enter(fence(epoch, 2)));
+  pad.hear(0, msg.request(8, 2));
+  pad.wait(2 * LAN.leaseMs).hear(1, msg.enter(fence(8, 2)));
   expect(pad.messages('token')).toMatchObject([{ to: 0 }]);
 });

@@ -1,26 +1,12 @@
 /** A robot that lost its disk must not act as its previous incarnation. */
+
 import { expect, test } from 'vitest';
 import type { Enter, Message, Refuse } from '../../../src/protocol/message.ts';
-import { Actor, fence } from './stage.ts';
+import * as msg from './messages.ts';
+import { Actor, fence, PAD } from './stage.ts';
 
-const PAD = 3;
-const PASS: Message = {
-  kind: 'token',
-  pad: 0,
-  to: 0,
-  toBoot: 1,
-  fence: fence(5, 10),
-  released: null,
-  lastServed: [0, 0, 0],
-  queue: [],
-};
-const enter = (counter: number): Enter => ({
-  kind: 'enter',
-  pad: 0,
-  fence: fence(5, counter),
-  attempt: 1,
-  released: null,
-});
+const PASS: Message = msg.token(fence(5, 10));
+const enter = (counter: number): Enter => msg.enter(fence(5, counter));
 
 test("a TOKEN for an earlier incarnation does not end the next robot's lease (S1)", () => {
   // r3 passed the token to r1 in r1's boot 1. r1 used it, passed it on, and lost its disk; r3 was
@@ -28,7 +14,7 @@ test("a TOKEN for an earlier incarnation does not end the next robot's lease (S1
   const pad = Actor.ready(PAD).hear(1, enter(12));
   expect(pad.messages('admit')).toHaveLength(1);
   const r1 = Actor.ready(0, { durable: { standing: 'joining', disk: 55 } });
-  r1.step({ type: 'want', pad: 0, urgency: 0 }).hear(2, PASS);
+  r1.want().hear(2, PASS);
   for (let exchange = 0; exchange < 3; exchange += 1) {
     for (const ask of r1.messages('enter')) pad.hear(0, ask);
     for (const refusal of pad.messages('refuse') as Refuse[]) r1.hear(PAD, refusal);

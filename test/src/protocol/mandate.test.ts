@@ -20,8 +20,8 @@ function confirmations({ outputs }: HubSwarm): boolean[] {
 
 /** Switches the hub off, and lets r1 request the pad. */
 function admitsWithoutHub(swarm: HubSwarm): boolean {
-  swarm.away = [];
-  return swarm.stop(swarm.hub).want(R1).admissionMs(R1, K) !== null;
+  swarm.island = [];
+  return swarm.stop(swarm.hub).admits(R1, K);
 }
 
 describe('the hub gives its mandate', () => {
@@ -55,8 +55,8 @@ describe('the hub gives its mandate', () => {
 
   it('only once a lease from before a roster change has ended', () => {
     const swarm = new HubSwarm({ robots: 3 });
-    swarm.away = [R2, R3];
-    swarm.dock(R1).away = [R1];
+    swarm.island = [R2, R3];
+    swarm.dock(R1).island = [R1];
     swarm.wait(3000).step(R3, { type: 'change', change: { do: 'remove', place: R1 } });
     expect(grantsWithin(swarm, K - 5000)).toBe(false);
     expect(swarm.member(swarm.hub).facts.version).toBe(1);
@@ -85,16 +85,16 @@ describe("a robot's mandate", () => {
 describe.each(['held', 'draining'] as const)('a pad that is %s', (service) => {
   it('is confirmed once one robot has stored the recall, and stays closed without the hub', () => {
     const swarm = new HubSwarm({ robots: 3 });
-    swarm.away = [R1, R3];
+    swarm.island = [R1, R3];
     expect(confirmations(serve(swarm, service).wait(100))).toEqual([true]);
     expect(admitsWithoutHub(swarm.stop(swarm.hub).start(R2))).toBe(false);
   });
 
   it('is not confirmed while no robot hears the hub, which keeps asking', () => {
     const swarm = new HubSwarm({ robots: 2 });
-    swarm.away = [swarm.hub];
+    swarm.island = [swarm.hub];
     expect(confirmations(serve(swarm, service).wait(K))).toEqual([false]);
-    swarm.away = [];
+    swarm.island = [];
     expect(admitsWithoutHub(swarm.wait(K))).toBe(false);
   });
 });
@@ -126,14 +126,14 @@ describe('a recall', () => {
   it('is not confirmed by the answer to an earlier one', () => {
     const swarm = serve(new HubSwarm({ robots: 2 }), 'held').wait(100);
     const [answer] = swarm.sent(R1, 'recall');
-    serve(swarm, 'open').wait(100).forget().away = [swarm.hub];
+    serve(swarm, 'open').wait(100).forget().island = [swarm.hub];
     serve(swarm, 'held').wait(100).deliver(answer!, swarm.hub);
     expect(confirmations(swarm.wait(K))).toEqual([false]);
   });
 
   it('is needed by a hub with a new disk, which does not know of its mandate', () => {
     const swarm = new HubSwarm({ robots: 2 });
-    swarm.away = [swarm.hub];
+    swarm.island = [swarm.hub];
     serve(swarm.start(swarm.hub, { disk: freshDurable(7) }), 'held');
     expect(confirmations(swarm.wait(K))).toEqual([false]);
   });
@@ -155,22 +155,22 @@ describe('when its file returns to the guard controller,', () => {
   /** The hub was out of range when r1 docked, and now r1 is off. */
   function withUnknownOccupant(): HubSwarm {
     const swarm = new HubSwarm({ robots: 2 });
-    swarm.away = [swarm.hub];
-    swarm.dock(R1).away = [R1];
+    swarm.island = [swarm.hub];
+    swarm.dock(R1).island = [R1];
     swarm.loses = ({ message }, to) => message.kind === 'docking' && to === swarm.hub;
     return swarm;
   }
 
   it('a robot keeps the guard hub while it knows of a lease', () => {
     const swarm = withUnknownOccupant().start(R2, { guard: 'controller' });
-    expect(swarm.want(R2).admissionMs(R2, K - 1000)).toBeNull();
+    expect(swarm.admits(R2, K - 1000)).toBe(false);
     expect([guardOf(swarm, R2), swarm.admitted]).toEqual(['hub', [R1]]);
   });
 
   it('a robot keeps the guard hub while it knows of an occupant', () => {
     const swarm = withUnknownOccupant().stop(R1).start(R2, { guard: 'controller' });
-    expect(swarm.want(R2).admissionMs(R2, 3 * K)).toBeNull();
-    swarm.away = [];
+    expect(swarm.admits(R2, 3 * K)).toBe(false);
+    swarm.island = [];
     expect(swarm.start(R1).admissionMs(R2, K)).not.toBeNull();
     expect(guardOf(swarm.leave(R2).wait(1000), R2)).toBe('controller');
   });
@@ -194,10 +194,10 @@ describe('when its file returns to the guard controller,', () => {
 
   it('the hub keeps the guard hub until a robot has confirmed its recall', () => {
     const swarm = new HubSwarm({ robots: 2 });
-    swarm.away = [swarm.hub];
+    swarm.island = [swarm.hub];
     swarm.start(swarm.hub, { guard: 'controller' }).wait(K);
     expect(guardOf(swarm.start(swarm.hub).wait(K), swarm.hub)).toBe('hub');
-    swarm.away = [];
+    swarm.island = [];
     expect(guardOf(swarm.wait(K), swarm.hub)).toBe('controller');
     expect(admitsWithoutHub(swarm)).toBe(false);
   });
@@ -212,10 +212,10 @@ describe('a robot with the guard controller waits for a lease that the hub does 
     ],
   ])('although it has %s', (_, change) => {
     const swarm = new HubSwarm({ robots: 2 });
-    swarm.away = [swarm.hub];
-    swarm.dock(R1).away = [R1];
+    swarm.island = [swarm.hub];
+    swarm.dock(R1).island = [R1];
     swarm.start(R2, { disk: change(swarm.disks[R2]!), guard: 'controller' });
-    expect(swarm.want(R2).admissionMs(R2, K - 5000)).toBeNull();
+    expect(swarm.admits(R2, K - 5000)).toBe(false);
     expect(swarm.admissionMs(R2, K)).not.toBeNull();
   });
 });

@@ -2,10 +2,12 @@
  * Roster changes in a running swarm (docs/protocol.md, "Membership changes"). The roster is r1..r5
  * by rank, p1, then r6 and so on.
  */
+
 import { describe, expect, it } from 'vitest';
 import type { RosterChange } from '../../../src/protocol/changes.ts';
 import { robotMembers } from '../../../src/protocol/roster.ts';
 import { Cluster } from './cluster.ts';
+import * as msg from './messages.ts';
 import { Actor, fence, settled } from './stage.ts';
 
 const FIVE = { robots: 5 };
@@ -23,9 +25,8 @@ describe('a change of the roster', () => {
   });
 
   it('keeps the request of a robot that is removed while it enters, and then added again', () => {
-    const r1 = Actor.ready(0, { robots: 2 }).step({ type: 'want', pad: 0, urgency: 0 });
-    const token = { to: 0, toBoot: r1.disk.boot, released: null, lastServed: [0, 0], queue: [] };
-    r1.hear(1, { kind: 'token', pad: 0, fence: fence(1, 1), ...token });
+    const r1 = Actor.ready(0, { robots: 2 }).want();
+    r1.hear(1, msg.token(fence(1, 1), { toBoot: r1.disk.boot, lastServed: [0, 0] }));
     expect(r1.pad().entry).not.toBeNull();
     const changes: RosterChange[] = [
       { do: 'remove', place: 0 },
@@ -170,8 +171,7 @@ describe('a candidate', () => {
     const agreed = { epoch: 3, change: { ...ADD, place: 3, id: 'r3' } };
     const vote = { kind: 'vote', epoch: 4, candidate: 1, pads: [] } as const;
     const robot = Actor.ready(1, { robots: 2, durable: { agreed, epoch: 3 } });
-    robot.state.context.setTimer('leader', robot.now);
-    robot.step({ type: 'tick' });
+    robot.missLeader();
     expect(robot.hear(3, vote).state.election.phase).toBe('claiming');
     expect(robot.hear(0, vote).state.election.phase).toBe('leading');
   });
@@ -180,28 +180,26 @@ describe('a candidate', () => {
     const agreed = { epoch: 3, change: { ...ADD, place: 2, id: 'r2' } };
     const robot = Actor.ready(0, { robots: 1, durable: { agreed, epoch: 3 } });
     robot.hear(2, { kind: 'answer', epoch: 1003 }).hear(3, { kind: 'answer', epoch: 5000 });
-    robot.state.context.setTimer('leader', robot.now);
-    const epochs = robot.step({ type: 'tick' }).messages('claim');
+    const epochs = robot.missLeader().messages('claim');
     expect(epochs.map(({ epoch }) => epoch)).toContain(1004);
   });
 });
 
 describe('a pad that robots guard', () => {
-  const enter = { kind: 'enter', pad: 0, attempt: 1, released: null } as const;
   const PASSIVE = { robots: 5, guard: 'robots' } as const;
   const changes = [{ epoch: 3, change: REMOVE }];
 
   it('admits nobody who counts other robots than its acceptors do (S1)', () => {
     const acceptor = Actor.ready(0, { ...PASSIVE, durable: { changes, epoch: 3 } });
-    acceptor.hear(2, { ...enter, fence: fence(5, 1) });
+    acceptor.hear(2, msg.enter(fence(5, 1)));
     expect(acceptor.messages('refuse')).toMatchObject([{ reason: 'roster' }]);
-    acceptor.hear(2, { ...enter, fence: fence(5, 2), roster: 1 });
+    acceptor.hear(2, msg.enter(fence(5, 2), 1, { roster: 1 }));
     expect(acceptor.messages('admit')).toHaveLength(1);
   });
 
   it('accepts no token from before the change (S4)', () => {
     const acceptor = Actor.ready(0, { ...PASSIVE, durable: { changes, epoch: 3 } });
-    acceptor.hear(2, { ...enter, fence: fence(3, 900), roster: 1 });
+    acceptor.hear(2, msg.enter(fence(3, 900), 1, { roster: 1 }));
     expect(acceptor.messages('refuse')).toMatchObject([{ reason: 'stale', highest: fence(4, 0) }]);
   });
 

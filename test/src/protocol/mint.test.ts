@@ -1,6 +1,8 @@
 /** When a leader replaces the token: r3 leads r1 and r2; p1 has a controller. */
+
 import { describe, expect, it } from 'vitest';
 import type { Message, PadKnowledge } from '../../../src/protocol/message.ts';
+import * as msg from './messages.ts';
 import { Actor, fence, LAN, rosterOf, settled } from './stage.ts';
 
 const known = (change: Partial<PadKnowledge> = {}): PadKnowledge => ({
@@ -10,19 +12,10 @@ const known = (change: Partial<PadKnowledge> = {}): PadKnowledge => ({
   queue: [],
   ...change,
 });
-const vote = (epoch: number, pad: PadKnowledge): Message => ({
-  kind: 'vote',
-  epoch,
-  candidate: 2,
-  pads: [pad],
-});
+const vote = (epoch: number, pad: PadKnowledge): Message => msg.vote(epoch, 2, pad);
 
 /** r3 has just won epoch 5 with a vote that says so much. */
-function leading(pad: PadKnowledge = known()): Actor {
-  const leader = Actor.ready(2, { durable: { epoch: 4 } });
-  leader.state.context.setTimer('leader', leader.now);
-  return leader.step({ type: 'tick' }).hear(1, vote(5, pad));
-}
+const leading = (pad = known()): Actor => Actor.leading(pad);
 
 /** Lets the leader win the epoch that it claims. */
 function win(leader: Actor, pad: PadKnowledge = known()): Actor {
@@ -40,7 +33,7 @@ describe('a new leader', () => {
   it('mints nothing while a voter holds the token, or its holder is still heard', () => {
     const leader = leading(known({ holder: 1, holds: true }));
     for (let beat = 0; beat < 20; beat += 1) {
-      leader.hear(1, { kind: 'hold', pad: 0, fence: fence(4, 8), asking: [] });
+      leader.hear(1, msg.hold(fence(4, 8)));
       leader.wait(LAN.beatMs);
     }
     expect(mints(leader)).toEqual([]);
@@ -49,7 +42,7 @@ describe('a new leader', () => {
   it('mints when the holder is silent for two heartbeats and a slot', () => {
     const leader = leading();
     // Somebody waits, so the beat is quick.
-    leader.hear(1, { kind: 'request', pad: 0, epoch: 4, n: 1, urgency: 0 });
+    leader.hear(1, msg.request(4));
     leader.wait(2 * LAN.beatMs + LAN.slotMs - 1);
     expect(mints(leader)).toEqual([]);
     leader.wait(1);
@@ -60,7 +53,7 @@ describe('a new leader', () => {
     // Its new life was not noticed by this leader; its requests must not pass for signs of holding.
     const leader = leading();
     for (let ms = 0; ms < 20 * LAN.beatMs; ms += 100) {
-      if (ms % 400 === 0) leader.hear(0, { kind: 'request', pad: 0, epoch: 4, n: 1, urgency: 0 });
+      if (ms % 400 === 0) leader.hear(0, msg.request(4));
       leader.wait(100);
     }
     expect(mints(leader)).toHaveLength(1);
@@ -69,8 +62,7 @@ describe('a new leader', () => {
   it('wins a newer epoch before it mints if its own is superseded (S4)', () => {
     const leader = leading();
     // Somebody else was elected meanwhile; only a refusal tells of it.
-    const refusal = { pad: 0, robot: 0, fence: fence(4, 9), attempt: 1, waitMs: 0 };
-    leader.hear(3, { kind: 'refuse', ...refusal, reason: 'stale', highest: fence(8, 2) });
+    leader.hear(3, msg.refuse('stale', fence(4, 9), fence(8, 2)));
     for (let waits = 0; leader.disk.epoch <= 8 && waits < 100; waits += 1) leader.wait(LAN.slotMs);
     expect(mints(leader)).toEqual([]);
     expect(leader.disk.epoch).toBe(9);
@@ -98,7 +90,7 @@ describe('a new leader', () => {
     const holds = known({ holder: 4, holds: true });
     leader.step({ type: 'tick' }).hear(0, vote(5, holds)).hear(1, vote(5, holds));
     expect(leader.member.isLeading).toBe(true);
-    leader.hear(4, { kind: 'hold', pad: 0, fence: fence(4, 8), asking: [] }, 6);
+    leader.hear(4, msg.hold(fence(4, 8)), 6);
     expect(mints(leader)).toEqual([]);
   });
 
@@ -129,7 +121,7 @@ describe('at most one token in an epoch (S2)', () => {
       if (turn % 5 === 0)
         leader.hear(0, { kind: 'hello', nonce: 1, disk: 100, offPad: true }, 2 + turn);
       if (turn % 11 === 0) leader.hear(3, { kind: 'stuck', pad: 0, fence: now.fence, disk: 5 });
-      leader.hear(1, { kind: 'request', pad: 0, epoch, n: turn + 1, urgency: 0 });
+      leader.hear(1, msg.request(epoch, turn + 1));
       leader.wait(90);
       win(leader, known(now));
       for (const output of leader.outputs)
@@ -139,15 +131,14 @@ describe('at most one token in an epoch (S2)', () => {
           expect(output.event.fence.counter).toBe(1);
           seen.add(output.event.fence.epoch);
         }
-      leader.outputs = [];
+      leader.forget();
     }
     expect(seen.size).toBeGreaterThan(10);
   });
 
   it('a second token requires winning a new epoch', () => {
-    const leader = leading(NEVER);
-    leader.outputs = [];
-    leader.hear(0, { kind: 'request', pad: 0, epoch: 5, n: 1, urgency: 0 });
+    const leader = leading(NEVER).forget();
+    leader.hear(0, msg.request(5));
     leader.hear(0, { kind: 'hello', nonce: 1, disk: 100, offPad: true }, 2);
     expect(leader.take(/mint|claim/)).toEqual(['>@ claim! epoch=6']);
     leader.hear(0, { kind: 'hello', nonce: 1, disk: 100, offPad: true }, 3);
@@ -157,16 +148,7 @@ describe('at most one token in an epoch (S2)', () => {
   });
 
   it('only the leader mints', () => {
-    const robot = Actor.ready(2).hear(1, {
-      kind: 'token',
-      pad: 0,
-      to: 0,
-      toBoot: 1,
-      fence: fence(4, 8),
-      released: null,
-      lastServed: [0, 0, 0],
-      queue: [],
-    });
+    const robot = Actor.ready(2).hear(1, msg.token(fence(4, 8)));
     robot.hear(1, { kind: 'stuck', pad: 0, fence: fence(4, 8), disk: 0 });
     robot.hear(0, { kind: 'hello', nonce: 1, disk: 100, offPad: true }, 2);
     expect(robot.take(/mint|claim/)).toEqual([]);
@@ -177,8 +159,7 @@ describe('a pad that lost its disk', () => {
   const stuck: Message = { kind: 'stuck', pad: 0, fence: fence(0, 0), disk: 77 };
 
   it('gets an epoch claimed after its request, even if the current one had no token', () => {
-    const leader = leading();
-    leader.outputs = [];
+    const leader = leading().forget();
     leader.hear(3, stuck);
     expect(leader.take(/claim|mint/)).toEqual(['>@ claim! epoch=6']);
     win(leader);
@@ -189,29 +170,19 @@ describe('a pad that lost its disk', () => {
   });
 
   it("cannot be reported by a robot, nor can a pad send a robot's STUCK", () => {
-    const leader = leading();
-    leader.outputs = [];
+    const leader = leading().forget();
     leader.hear(0, stuck).hear(3, { ...stuck, disk: 0, fence: fence(4, 8) });
     expect(leader.take(/claim|mint/)).toEqual([]);
   });
 });
 
 describe('a token of an older epoch (S4)', () => {
-  const pass: Message = {
-    kind: 'token',
-    pad: 0,
-    to: 0,
-    toBoot: 1,
-    fence: fence(4, 8),
-    released: null,
-    lastServed: [0, 0, 0],
-    queue: [],
-  };
+  const pass: Message = msg.token(fence(4, 8));
 
   it('is dropped by its holder when a newer one is heard of', () => {
     const holder = Actor.ready(0).hear(1, pass);
     expect(holder.pad().token).not.toBeNull();
-    holder.hear(1, { kind: 'request', pad: 0, epoch: 5, n: 1, urgency: 0 });
+    holder.hear(1, msg.request(5));
     expect(holder.pad().token).toBeNull();
     expect(holder.messages('token')).toEqual([]);
   });
@@ -224,7 +195,7 @@ describe('a token of an older epoch (S4)', () => {
 
   it('is accepted only once, and only by the incarnation that it was sent to', () => {
     const holder = Actor.ready(0).hear(1, pass);
-    holder.hear(2, { kind: 'request', pad: 0, epoch: 4, n: 1, urgency: 0 });
+    holder.hear(2, msg.request(4));
     expect(holder.messages('token')).toMatchObject([{ to: 2, fence: fence(4, 9) }]);
     holder.hear(1, pass);
     expect(holder.pad().token).toBeNull();

@@ -1,30 +1,11 @@
 /** Transcripts that guard against five easy mistakes in the protocol. */
+
 import { expect, test } from 'vitest';
-import type { Admit, Beat, Enter, TokenPass } from '../../../src/protocol/message.ts';
-import { Actor, fence, LAN } from './stage.ts';
+import type { Admit, Beat, Enter } from '../../../src/protocol/message.ts';
+import * as msg from './messages.ts';
+import { Actor, fence, LAN, PAD } from './stage.ts';
 
-const PAD = 3;
-
-const pass = (change: Partial<TokenPass> = {}): TokenPass => ({
-  kind: 'token',
-  pad: 0,
-  to: 0,
-  toBoot: 1,
-  fence: fence(5, 10),
-  released: null,
-  lastServed: [0, 0, 0],
-  queue: [],
-  ...change,
-});
-
-const admit = (enter: Enter): Admit => ({
-  kind: 'admit',
-  pad: 0,
-  robot: 0,
-  fence: enter.fence,
-  attempt: enter.attempt,
-  leaseMs: LAN.leaseMs,
-});
+const admit = (enter: Enter): Admit => msg.admit(enter.fence, enter.attempt);
 
 /** Lets r1 enter with the token that it holds or gets, and leave again. */
 function turn(robot: Actor): string[] {
@@ -34,7 +15,7 @@ function turn(robot: Actor): string[] {
 }
 
 test('1: the idle holder enters again under a new fence; a renewal keeps it', () => {
-  const robot = Actor.ready(0).step({ type: 'want', pad: 0, urgency: 0 }).hear(1, pass());
+  const robot = Actor.asking();
   expect(turn(robot)).toMatchInlineSnapshot(`
     [
       "* enter pad=0 fence=(5,11) untilMs=2996",
@@ -44,7 +25,7 @@ test('1: the idle holder enters again under a new fence; a renewal keeps it', ()
       "> exit pad=0 fence=(5,11)",
     ]
   `);
-  robot.step({ type: 'want', pad: 0, urgency: 0 });
+  robot.want();
   expect(robot.take()).toMatchInlineSnapshot(`
     [
       "* request pad=0 epoch=5 number=[1 3] urgency=0",
@@ -54,28 +35,19 @@ test('1: the idle holder enters again under a new fence; a renewal keeps it', ()
 
   // The acceptor sees it the same way: the first fence again is stale, the next one is not.
   const pad = Actor.ready(PAD);
-  const enter: Enter = { kind: 'enter', pad: 0, fence: fence(5, 11), attempt: 1, released: null };
+  const enter: Enter = msg.enter(fence(5, 11));
   pad.hear(0, enter).hear(0, { ...enter, attempt: 2 });
   expect(pad.messages('admit')).toHaveLength(2);
-  pad.hear(0, { kind: 'exit', pad: 0, fence: fence(5, 11) }).hear(0, { ...enter, attempt: 1 });
+  pad.hear(0, msg.exit(fence(5, 11))).hear(0, { ...enter, attempt: 1 });
   expect(pad.messages('refuse')).toMatchObject([{ reason: 'stale' }]);
   pad.hear(0, { ...enter, fence: fence(5, 12), released: fence(5, 11) });
   expect(pad.messages('admit')).toMatchObject([{ fence: fence(5, 12) }]);
 });
 
 test('2: a stale refusal raises the counter; only a newer epoch voids the token', () => {
-  const robot = Actor.ready(0).step({ type: 'want', pad: 0, urgency: 0 }).hear(1, pass());
+  const robot = Actor.asking();
   robot.take();
-  const refuse = {
-    kind: 'refuse' as const,
-    pad: 0,
-    robot: 0,
-    fence: fence(5, 11),
-    attempt: 1,
-    reason: 'stale' as const,
-    highest: fence(5, 74),
-    waitMs: 0,
-  };
+  const refuse = msg.refuse('stale', fence(5, 11), fence(5, 74));
   robot.hear(PAD, refuse);
   expect(robot.take()).toMatchInlineSnapshot(`
     [
@@ -94,11 +66,11 @@ test('2: a stale refusal raises the counter; only a newer epoch voids the token'
 });
 
 test("3: an ADMIT applies to its own attempt, relative to that attempt's send time", () => {
-  const robot = Actor.ready(0).step({ type: 'want', pad: 0, urgency: 0 }).hear(1, pass());
+  const robot = Actor.asking();
   const [first] = robot.messages('enter');
   const firstMs = robot.now;
   robot.wait(500);
-  robot.outputs = [];
+  robot.forget();
   robot.hear(PAD, admit(first!));
   const { untilMs } = robot.pad().entry!;
   expect(untilMs! - firstMs).toBeLessThan(LAN.leaseMs);
@@ -107,7 +79,7 @@ test("3: an ADMIT applies to its own attempt, relative to that attempt's send ti
 
 test('4: a robot repeats its request only once the holder stops listing it', () => {
   const robot = Actor.ready(0).step({ type: 'want', pad: 0, urgency: 1 });
-  const hold = { kind: 'hold' as const, pad: 0, fence: fence(5, 3), asking: [0] };
+  const hold = msg.hold(fence(5, 3), [0]);
   const requests: number[] = [robot.messages('request').length];
   for (let second = 0; second < 60; second += 1) {
     robot.hear(1, hold).wait(1000);
@@ -127,10 +99,9 @@ test('4: a robot repeats its request only once the holder stops listing it', () 
 
 test('5: a leader that has minted wins a new epoch before it mints again', () => {
   const leader = Actor.ready(2, { durable: { epoch: 4 } });
-  leader.state.context.setTimer('leader', leader.now);
-  leader.step({ type: 'tick' });
+  leader.missLeader();
   const knows = { fence: fence(0, 0), holder: null, holds: false, queue: [] };
-  leader.hear(0, { kind: 'vote', epoch: 5, candidate: 2, pads: [knows] });
+  leader.hear(0, msg.vote(5, 2));
   expect(leader.take(/mint|claim|leader|coordinator/)).toMatchInlineSnapshot(`
     [
       ">@ claim! epoch=5",
@@ -140,7 +111,7 @@ test('5: a leader that has minted wins a new epoch before it mints again', () =>
     ]
   `);
   // It passes the token to r1, which is never heard again.
-  leader.hear(0, { kind: 'request', pad: 0, epoch: 5, n: 1, urgency: 0 });
+  leader.hear(0, msg.request(5));
   leader.wait(20 * LAN.beatMs);
   const lines = leader.take(/mint|claim|leader/);
   expect(lines.filter((said) => said.includes('mint'))).toEqual([]);
@@ -148,18 +119,8 @@ test('5: a leader that has minted wins a new epoch before it mints again', () =>
   leader.wait(LAN.beatMs);
   const { epoch } = leader.disk;
   leader.state.election.phase = 'claiming';
-  leader.hear(0, {
-    kind: 'vote',
-    epoch,
-    candidate: 2,
-    pads: [{ ...knows, fence: fence(5, 2), holder: 0 }],
-  });
-  leader.hear(1, {
-    kind: 'vote',
-    epoch,
-    candidate: 2,
-    pads: [{ ...knows, fence: fence(5, 2), holder: 0 }],
-  });
+  const vote = msg.vote(epoch, 2, { ...knows, fence: fence(5, 2), holder: 0 });
+  leader.hear(0, vote).hear(1, vote);
   expect(leader.take(/mint/)).toEqual([expect.stringContaining(`mint pad=0 fence=(${epoch},1)`)]);
 });
 
@@ -170,7 +131,7 @@ test('a BEAT names the holder, and only the holder replies', () => {
     idle: true,
     pads: [{ fence: fence(5, 10), holder: 0 }],
   };
-  const holder = Actor.ready(0).hear(1, pass());
+  const holder = Actor.ready(0).hear(1, msg.token(fence(5, 10)));
   holder.take();
   expect(holder.hear(2, beat).take()).toEqual([
     '* leader leader=2 epoch=5',

@@ -10,8 +10,7 @@ import { LAN } from './stage.ts';
 const timing = { ...LAN, dockedLeaseMs: 180_000 };
 const [R1, R2, R3, R4] = [0, 1, 2, 4];
 
-const want = (swarm: Cluster, robot: number) =>
-  swarm.actors[robot]!.step({ type: 'want', pad: 0, urgency: 0 });
+const want = (swarm: Cluster, robot: number) => swarm.actors[robot]!.want();
 
 function withR1Docked(away: readonly number[] = []): Cluster {
   const swarm = new Cluster({ guard: 'robots', timing }).wait(1000);

@@ -21,7 +21,7 @@ describe.each(GUARD_NAMES)('with the guard %s,', (guard) => {
   function admitsAfter(swarm: HubSwarm, visit: { boot: number; fence: Fence }): boolean {
     for (const to of guard === 'robots' ? [R2] : [R2, swarm.hub])
       swarm.hear(to, R3, { kind: 'docking', pad: 0, robot: R1, ...visit, hasLeft: false });
-    return swarm.wait(1000).want(R2).admissionMs(R2, K) !== null;
+    return swarm.wait(1000).admits(R2, K);
   }
 
   it.each([2, 12])('a report of an old visit, %i boots ago, closes no pad', (boots) => {

@@ -1,21 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import type { Message } from '../../../src/protocol/index.ts';
+import * as msg from './messages.ts';
 import { Actor, fence, LAN } from './stage.ts';
 
 const DOCKED_LEASE_MS = 180_000;
 const timing = { ...LAN, dockedLeaseMs: DOCKED_LEASE_MS };
 const present = (...pads: number[]): Message => ({ kind: 'present', pads });
-const enter = (counter: number, attempt = 1): Message => ({
-  ...{ kind: 'enter', pad: 0, fence: fence(5, counter), attempt, released: null },
-});
-
-/** What an acceptor answers a robot: `admit`, or the reason of its refusal. */
-function answer(acceptor: Actor, robot: number, counter: number): string {
-  acceptor.take();
-  acceptor.hear(robot, enter(counter));
-  const [said] = acceptor.take(/^> (admit|refuse)/);
-  return said?.match(/reason=(\S+)/)?.[1] ?? said?.match(/admit/)?.[0] ?? 'nothing';
-}
+const enter = (counter: number, attempt = 1): Message => msg.enter(fence(5, counter), attempt);
 
 describe.each([
   ['a controller', () => Actor.ready(3, { pads: 2, timing })],
@@ -23,29 +14,29 @@ describe.each([
 ])('%s', (_, open) => {
   test.each([[[0]], [[0, 1]]])('refuses others while a robot may be on %j', (pads) => {
     const acceptor = open().hear(0, present(...pads));
-    expect(answer(acceptor, 1, 1)).toBe('contact');
-    expect(answer(acceptor.hear(0, present()), 1, 2)).toBe('admit');
+    expect(acceptor.answer(1, enter(1))).toBe('contact');
+    expect(acceptor.hear(0, present()).answer(1, enter(2))).toBe('admit');
   });
 
   test('admits others while the robot is on another pad', () => {
-    expect(answer(open().hear(0, present(1)), 1, 1)).toBe('admit');
+    expect(open().hear(0, present(1)).answer(1, enter(1))).toBe('admit');
   });
 
   test('admits the robot that is already on the pad', () => {
-    expect(answer(open().hear(0, present(0)), 0, 1)).toBe('admit');
+    expect(open().hear(0, present(0)).answer(0, enter(1))).toBe('admit');
   });
 
   test('keeps waiting for an occupant that fell silent', () => {
     const acceptor = open().hear(0, present(0));
     acceptor.now += 100 * DOCKED_LEASE_MS;
-    expect(answer(acceptor, 1, 1)).toBe('contact');
+    expect(acceptor.answer(1, enter(1))).toBe('contact');
   });
 
   test.each([true, false])('waits for the report of a restarted occupant, offPad %s', (offPad) => {
     const acceptor = open().hear(0, present(0));
     acceptor.hear(0, { kind: 'hello', nonce: 1, disk: 100, offPad }, 2);
-    expect(answer(acceptor, 1, 1)).toBe('contact');
-    expect(answer(acceptor.hear(0, present(), 2), 1, 2)).toBe('admit');
+    expect(acceptor.answer(1, enter(1))).toBe('contact');
+    expect(acceptor.hear(0, present(), 2).answer(1, enter(2))).toBe('admit');
   });
 
   test('ignores an announcement that was overtaken', () => {
@@ -53,7 +44,7 @@ describe.each([
     const heard = { type: 'message', from: 0, boot: 1, proven: true } as const;
     acceptor.step({ ...heard, sequence: 9, message: present(0) });
     acceptor.step({ ...heard, sequence: 8, message: present() });
-    expect(answer(acceptor, 1, 1)).toBe('contact');
+    expect(acceptor.answer(1, enter(1))).toBe('contact');
   });
 });
 
@@ -62,7 +53,7 @@ test('a robot that guards the pad refuses others while it is on the pad itself',
     type: 'present',
     blocked: { pads: [0] },
   });
-  expect(answer(robot, 1, 1)).toBe('contact');
+  expect(robot.answer(1, enter(1))).toBe('contact');
 });
 
 test.each([
@@ -71,7 +62,7 @@ test.each([
 ])('a closed contact is explained only by a robot that names this pad: %j', (pads, expected) => {
   const pad = Actor.ready(3, { pads: 2 });
   pad.step({ type: 'contact', pad: 0, contact: true, faulty: false }).hear(0, present(...pads));
-  expect(answer(pad, 0, 1)).toBe(expected);
+  expect(pad.answer(0, enter(1))).toBe(expected);
 });
 
 describe('a robot that is on a pad', () => {
@@ -96,21 +87,20 @@ describe('a robot that is on a pad', () => {
       .step({ type: 'present', blocked: { pads: [] } })
       .wait(60_000);
     robot.take();
-    const refusal = { kind: 'refuse', pad: 0, robot: 1, attempt: 1, waitMs: 300 } as const;
-    robot.hear(3, { ...refusal, reason: 'contact', fence: fence(5, 1), highest: fence(5, 0) });
+    robot.hear(3, msg.refuse('contact', fence(5, 1), fence(5, 0), { robot: 1, waitMs: 300 }));
     expect(robot.wait(LAN.beatMs).messages('present')).toEqual([present()]);
   });
 });
 
 describe('the holder of the token', () => {
-  function asking(): Actor {
-    const robot = Actor.ready(0).step({ type: 'want', pad: 0, urgency: 0 });
-    const pass = { kind: 'token', pad: 0, to: 0, toBoot: 1, released: null, queue: [] } as const;
-    return robot.hear(2, { ...pass, fence: fence(5, 10), lastServed: [0, 0, 0] });
-  }
+  const asking = (): Actor =>
+    Actor.ready(0)
+      .want()
+      .hear(2, msg.token(fence(5, 10)));
+
   const admit = (robot: Actor) => {
     const { fence: asked, attempt } = robot.messages('enter').at(-1)!;
-    robot.hear(3, { kind: 'admit', pad: 0, robot: 0, fence: asked, attempt, leaseMs: LAN.leaseMs });
+    robot.hear(3, msg.admit(asked, attempt));
     return robot.take(/^- entered/).length;
   };
 
@@ -123,7 +113,7 @@ describe('the holder of the token', () => {
   test('lets an occupant that asks go first, and asks again', () => {
     const robot = asking().hear(1, present(0)).wait(LAN.beatMs);
     expect(robot.messages('token')).toEqual([]);
-    robot.hear(1, { kind: 'request', pad: 0, epoch: 5, n: 1, urgency: 0 }).wait(LAN.beatMs);
+    robot.hear(1, msg.request(5)).wait(LAN.beatMs);
     expect(robot.messages('token')[0]?.to).toBe(1);
     expect(robot.pad().want).not.toBeNull();
   });
@@ -134,7 +124,7 @@ test("a guard's grant to itself does not hide the record of its earlier process"
   const pad = guard.state.pads[0]!;
   const { boot } = guard.disk;
   pad.acceptor!.noteDocking({ robot: 0, boot: boot - 1, fence: fence(5, 1), hasLeft: false });
-  guard.hear(0, { kind: 'enter', pad: 0, fence: fence(5, 2), attempt: 1, released: null }, boot);
+  guard.hear(0, msg.enter(fence(5, 2)), boot);
   expect([pad.acceptor!.lease?.robot, pad.missing, pad.isSelfRecorded]).toEqual([0, [], true]);
 });
 

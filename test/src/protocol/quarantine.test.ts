@@ -1,11 +1,11 @@
 /** A quarantine ends early when every robot has reported that it holds no lease. */
+
 import { describe, expect, it } from 'vitest';
 import type { LeaseReport } from '../../../src/protocol/message.ts';
 import { quarantineMs } from '../../../src/protocol/timing.ts';
-import { Actor, fence, LAN, type StageOptions } from './stage.ts';
+import * as msg from './messages.ts';
+import { Actor, DOCKED_MS, fence, LAN, PAD, type StageOptions } from './stage.ts';
 
-const PAD = 3;
-const DOCKED_MS = 180_000;
 const timing = { ...LAN, dockedLeaseMs: DOCKED_MS };
 const CLEAR: LeaseReport = { version: 0, pads: [] };
 
@@ -46,20 +46,9 @@ describe('the quarantine of a new disk', () => {
 });
 
 describe('a robot', () => {
-  const ADMIT = {
-    kind: 'admit',
-    pad: 0,
-    robot: 0,
-    fence: fence(5, 11),
-    attempt: 1,
-    leaseMs: 2000,
-  } as const;
+  const ADMIT = msg.admit(fence(5, 11), 1, { leaseMs: 2000 });
 
-  function asking(): Actor {
-    const robot = Actor.ready(0, { timing, pads: 2 }).step({ type: 'want', pad: 0, urgency: 0 });
-    const token = { fence: fence(5, 10), released: null, lastServed: [0, 0, 0], queue: [] };
-    return robot.hear(1, { kind: 'token', pad: 0, to: 0, toBoot: 1, ...token });
-  }
+  const asking = (): Actor => Actor.asking({ timing, pads: 2 });
 
   function reportOf(robot: Actor) {
     robot.hear(PAD, { kind: 'hello', nonce: 9, disk: 55, offPad: false }).wait(LAN.slotMs);

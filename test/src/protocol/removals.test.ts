@@ -1,9 +1,9 @@
 /** docs/protocol.md, "A person's statement". */
+
 import { describe, expect, test } from 'vitest';
 import { type Message, notesOf } from '../../../src/protocol/index.ts';
-import { Actor, fence, LAN } from './stage.ts';
+import { Actor, fence, LAN, PAD } from './stage.ts';
 
-const PAD = 3;
 const timing = { ...LAN, dockedLeaseMs: 180_000 };
 const present = (...pads: number[]): Message => ({ kind: 'present', pads });
 const STAY = { boot: 1, fence: fence(5, 4), sequence: null };

@@ -1,12 +1,13 @@
 /** Forced roster changes and retired pads (docs/protocol.md, "Repair"). */
+
 import { describe, expect, test } from 'vitest';
 import type { RosterChange } from '../../../src/protocol/changes.ts';
 import { historyName, proposalName } from '../../../src/protocol/history.ts';
 import { rollCallMs } from '../../../src/protocol/roll-call.ts';
 import { Cluster } from './cluster.ts';
-import { Actor, fence, LAN } from './stage.ts';
+import * as msg from './messages.ts';
+import { Actor, DOCKED_MS, fence, LAN } from './stage.ts';
 
-const DOCKED_MS = 180_000;
 const PASSIVE = { guard: 'robots', timing: { ...LAN, dockedLeaseMs: DOCKED_MS } } as const;
 const REMOVE: RosterChange = { do: 'remove', place: 2 };
 const FENCE = fence(5000, 1);
@@ -15,7 +16,7 @@ const made = (change: RosterChange, version = 1) =>
 
 function admits(acceptor: Actor, at = FENCE, robot = 1): boolean {
   const roster = acceptor.state.context.version;
-  acceptor.hear(robot, { kind: 'enter', pad: 0, fence: at, attempt: 1, released: null, roster });
+  acceptor.hear(robot, msg.enter(at, 1, { roster }));
   return acceptor.state.pads[0]!.acceptor?.lease?.robot === robot;
 }
 
@@ -71,14 +72,14 @@ test('a new card waits out a docked lease that the old card may have granted', (
 
 test('after a repair, only the robot that holds a lease can end it', () => {
   const pad = Actor.ready(3).hear(1, { ...made(REMOVE), forced: true });
-  const exit = { kind: 'exit', pad: 0, fence: FENCE } as const;
+  const exit = msg.exit(FENCE);
   expect(admits(pad)).toBe(true);
   expect(admits(pad.hear(0, exit), fence(5000, 2), 0)).toBe(false);
   expect(admits(pad.hear(1, exit), fence(5000, 3), 0)).toBe(true);
 });
 
 test('a robot that has heard no member leads once a repair makes it the only robot', () => {
-  const robot = new Actor(0, { ...PASSIVE, robots: 2 }).step({ type: 'want', pad: 0, urgency: 0 });
+  const robot = new Actor(0, { ...PASSIVE, robots: 2 }).want();
   expect(robot.wait(60_000).state.context.isDeaf).toBe(true);
   robot.step({ type: 'repair', change: { do: 'remove', place: 1 } });
   expect(robot.wait(60_000).member.isLeading).toBe(true);

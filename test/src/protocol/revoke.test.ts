@@ -1,56 +1,24 @@
 /** A person takes the pad from the robot that is on it: p1 (roster index 3), r3 leads, r1 is on the pad. */
+
 import { describe, expect, it } from 'vitest';
-import type {
-  Enter,
-  Message,
-  PadKnowledge,
-  Refuse,
-  TokenPass,
-} from '../../../src/protocol/message.ts';
+import type { Enter, Message, PadKnowledge, Refuse } from '../../../src/protocol/message.ts';
 import { passTimeoutMs } from '../../../src/protocol/token.ts';
-import { Actor, fence, LAN, type StageOptions } from './stage.ts';
+import * as msg from './messages.ts';
+import { Actor, fence, LAN, PAD, type StageOptions } from './stage.ts';
 
-const PAD = 3;
-
-const enter = (epoch: number, counter: number, attempt = 1): Enter => ({
-  kind: 'enter',
-  pad: 0,
-  fence: fence(epoch, counter),
-  attempt,
-  released: null,
-});
+const enter = (epoch: number, counter: number, attempt = 1): Enter =>
+  msg.enter(fence(epoch, counter), attempt);
 
 /** What p1 says when (4,8) is to be given up. */
-const released = (change: Partial<Refuse> = {}): Refuse => ({
-  kind: 'refuse',
-  pad: 0,
-  robot: 0,
-  fence: fence(4, 8),
-  attempt: 0,
-  reason: 'released',
-  highest: fence(5, 0),
-  waitMs: 0,
-  ...change,
-});
+const released = (change: Partial<Refuse> = {}): Refuse =>
+  msg.refuse('released', fence(4, 8), fence(5, 0), { attempt: 0, ...change });
 
-const pass = (change: Partial<TokenPass> = {}): TokenPass => ({
-  kind: 'token',
-  pad: 0,
-  to: 0,
-  toBoot: 1,
-  fence: fence(4, 7),
-  released: null,
-  lastServed: [0, 0, 0],
-  queue: [],
-  ...change,
-});
+const TOKEN = msg.token(fence(4, 7));
 
 describe('the controller', () => {
   /** It has admitted (4,8) to r1 just now. */
   function leased(): Actor {
-    const pad = Actor.ready(PAD).hear(0, enter(4, 8));
-    pad.outputs = [];
-    return pad;
+    return Actor.ready(PAD).hear(0, enter(4, 8)).forget();
   }
   const release = (pad: Actor) => pad.step({ type: 'release', pad: 0 });
 
@@ -78,8 +46,9 @@ describe('the controller', () => {
   });
 
   it('admits the next robot as soon as the occupant leaves', () => {
-    const pad = release(leased()).hear(0, { kind: 'exit', pad: 0, fence: fence(4, 8) });
-    pad.outputs = [];
+    const pad = release(leased())
+      .hear(0, msg.exit(fence(4, 8)))
+      .forget();
     pad.hear(1, enter(5, 2));
     expect(pad.take(/^\* admit/)).toEqual(['* admit pad=0 fence=(5,2) robot=1']);
   });
@@ -90,9 +59,9 @@ describe('the controller', () => {
     pad.wait(3 * everyMs);
     expect(pad.messages('refuse')).toHaveLength(4);
     // Somebody has only heard that the old token is void.
-    pad.hear(1, { kind: 'request', pad: 0, epoch: 5, n: 1, urgency: 0 }).wait(everyMs);
+    pad.hear(1, msg.request(5)).wait(everyMs);
     expect(pad.messages('refuse')).toHaveLength(1);
-    pad.hear(2, { kind: 'hold', pad: 0, fence: fence(6, 1), asking: [] }).wait(3 * everyMs);
+    pad.hear(2, msg.hold(fence(6, 1))).wait(3 * everyMs);
     expect(pad.messages('refuse')).toEqual([]);
   });
 
@@ -111,22 +80,14 @@ describe('the leader', () => {
     queue: [{ robot: 1, life: 1, urgency: 0, overtaken: 0 }],
     ...change,
   });
-  const vote = (epoch: number, pad: PadKnowledge): Message => ({
-    kind: 'vote',
-    epoch,
-    candidate: 2,
-    pads: [pad],
-  });
+  const vote = (epoch: number, pad: PadKnowledge): Message => msg.vote(epoch, 2, pad);
 
   /** r3 has won epoch 5, and r1 is on the pad with the token of epoch 4. */
-  function leading(epoch = 5): Actor {
-    const leader = Actor.ready(2, { durable: { epoch: epoch - 1 } });
-    leader.state.context.setTimer('leader', leader.now);
-    leader.step({ type: 'tick' }).hear(1, vote(epoch, known()));
-    leader.hear(0, { kind: 'request', pad: 0, epoch: 4, n: 1, urgency: 0 });
+  function leading(): Actor {
+    const leader = Actor.leading(known());
+    leader.hear(0, msg.request(4));
     leader.hear(0, enter(4, 8));
-    leader.outputs = [];
-    return leader;
+    return leader.forget();
   }
 
   it('mints immediately in its epoch despite a live holder, and serves the next robot', () => {
@@ -148,9 +109,9 @@ describe('the leader', () => {
     const leader = leading();
     leader.hear(0, { kind: 'hello', nonce: 1, disk: 100, offPad: true }, 2);
     expect(leader.take(/mint/)).toHaveLength(1);
-    leader.hear(1, { kind: 'hold', pad: 0, fence: fence(5, 2), asking: [] });
+    leader.hear(1, msg.hold(fence(5, 2)));
     leader.hear(0, enter(5, 4), 2);
-    leader.outputs = [];
+    leader.forget();
     leader.hear(PAD, released({ fence: fence(5, 4), highest: fence(6, 0) }));
     expect(leader.take(/mint|claim/)).toEqual(['>@ claim! epoch=7']);
     leader.hear(1, vote(7, known({ fence: fence(5, 4) })));
@@ -172,12 +133,9 @@ describe('the leader', () => {
 describe('a robot whose lease is revoked', () => {
   /** r1 is on the pad under (4,8). */
   function inside(options: StageOptions = {}): Actor {
-    const robot = Actor.ready(0, { undockMs: 200, ...options });
-    robot.step({ type: 'want', pad: 0, urgency: 0 }).hear(1, pass());
-    const admit = { kind: 'admit', pad: 0, fence: fence(4, 8), attempt: 1 } as const;
-    robot.hear(PAD, { ...admit, robot: 0, leaseMs: LAN.leaseMs });
-    robot.outputs = [];
-    return robot;
+    const robot = Actor.asking({ undockMs: 200, ...options }, TOKEN);
+    robot.hear(PAD, msg.admit(fence(4, 8)));
+    return robot.forget();
   }
 
   it('leaves immediately under its current lease, and requests no other', () => {
@@ -198,8 +156,8 @@ describe('a robot whose lease is revoked', () => {
   it('may request the pad again', () => {
     const robot = inside().hear(PAD, released()).step({ type: 'leave', pad: 0 });
     const served = robot.state.pads[0]!.turn.lastN;
-    robot.outputs = [];
-    robot.step({ type: 'want', pad: 0, urgency: 0 });
+    robot.forget();
+    robot.want();
     expect(robot.messages('request')).toMatchObject([{ epoch: 5, n: served + 1 }]);
   });
 
@@ -213,8 +171,7 @@ describe('a robot whose lease is revoked', () => {
   });
 
   it('abandons an entry that was not yet admitted, and requests again', () => {
-    const robot = Actor.ready(0).step({ type: 'want', pad: 0, urgency: 0 }).hear(1, pass());
-    robot.outputs = [];
+    const robot = Actor.asking({}, TOKEN).forget();
     robot.hear(PAD, released()).wait(LAN.beatMs);
     expect(robot.take(/^>/)[0]).toBe('> exit pad=0 fence=(4,8)');
     expect(robot.pad().want).not.toBeNull();
@@ -233,14 +190,13 @@ describe('a pad that robots guard', () => {
 
   /** r3 leads in epoch 5; r1 is on the pad under (4,8), which r3 has admitted, too. */
   function leading(): Actor {
-    const leader = Actor.ready(2, { ...guarded, durable: { epoch: 4 } });
-    leader.state.context.setTimer('leader', leader.now);
-    const pads = [{ fence: fence(4, 7), holder: 0, holds: true, queue: [] }];
-    leader.step({ type: 'tick' }).hear(1, { kind: 'vote', epoch: 5, candidate: 2, pads });
-    leader.hear(1, { kind: 'request', pad: 0, epoch: 4, n: 1, urgency: 0 });
+    const leader = Actor.leading(
+      { fence: fence(4, 7), holder: 0, holds: true, queue: [] },
+      guarded,
+    );
+    leader.hear(1, msg.request(4));
     leader.hear(0, enter(4, 8));
-    leader.outputs = [];
-    return leader;
+    return leader.forget();
   }
 
   it('is released by the leader, which mints but lets the granted lease run out', () => {
@@ -277,31 +233,20 @@ describe('a pad that robots guard', () => {
   });
 
   it('is released even if the leader itself is on it', () => {
-    const leader = Actor.ready(2, { ...guarded, durable: { epoch: 4 } });
-    leader.state.context.setTimer('leader', leader.now);
-    const pads = [{ fence: fence(0, 0), holder: null, holds: false, queue: [] }];
-    leader.step({ type: 'tick' }).hear(1, { kind: 'vote', epoch: 5, candidate: 2, pads });
-    leader.step({ type: 'want', pad: 0, urgency: 0 });
-    leader.hear(1, {
-      kind: 'admit',
-      pad: 0,
-      robot: 2,
-      fence: fence(5, 2),
-      attempt: 1,
-      leaseMs: LAN.leaseMs,
-    });
+    const leader = Actor.leading(msg.NO_TOKEN, guarded).want();
+    leader.hear(1, msg.admit(fence(5, 2), 1, { robot: 2 }));
     expect(leader.pad().entry!.untilMs).not.toBeNull();
-    leader.wait(LAN.slotMs).hear(0, { kind: 'request', pad: 0, epoch: 5, n: 1, urgency: 0 });
+    leader.wait(LAN.slotMs).hear(0, msg.request(5));
     leader.wait(LAN.slotMs);
-    leader.outputs = [];
+    leader.forget();
     leader.step({ type: 'release', pad: 0 });
     expect(leader.take(/must-leave|claim/)).toEqual([
       '>@ claim! epoch=7',
       expect.stringContaining('- must-leave'),
     ]);
     // It asks again at once, before it has the new token; r1 has waited for longer.
-    leader.step({ type: 'leave', pad: 0 }).step({ type: 'want', pad: 0, urgency: 0 });
-    leader.hear(1, { kind: 'vote', epoch: 7, candidate: 2, pads });
+    leader.step({ type: 'leave', pad: 0 }).want();
+    leader.hear(1, msg.vote(7, 2));
     expect(leader.take(/\* (mint|token)|enter/)).toEqual([
       '* mint pad=0 fence=(7,1) reason=released',
       '* token pad=0 fence=(7,2) to=0 queue=[2]',
@@ -311,7 +256,7 @@ describe('a pad that robots guard', () => {
   it('has its revoked lease renewed by no other acceptor', () => {
     const other = Actor.ready(1, guarded).hear(0, enter(4, 8));
     const { untilMs } = other.pad().acceptor!.lease!;
-    other.outputs = [];
+    other.forget();
     other
       .hear(2, released())
       .hear(0, enter(4, 8, 2))

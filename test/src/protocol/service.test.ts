@@ -1,24 +1,13 @@
 /** A person takes p1 (roster index 3) out of service, and puts it into service again. */
+
 import { describe, expect, it } from 'vitest';
 import type { Enter, Message } from '../../../src/protocol/message.ts';
-import { Actor, fence, LAN } from './stage.ts';
+import * as msg from './messages.ts';
+import { Actor, fence, LAN, PAD } from './stage.ts';
 
-const PAD = 3;
-
-const enter = (counter: number, attempt = 1): Enter => ({
-  kind: 'enter',
-  pad: 0,
-  fence: fence(4, counter),
-  attempt,
-  released: null,
-});
-const request = (n = 1): Message => ({ kind: 'request', pad: 0, epoch: 4, n, urgency: 0 });
-const hold = (counter: number, asking: number[]): Message => ({
-  kind: 'hold',
-  pad: 0,
-  fence: fence(4, counter),
-  asking,
-});
+const enter = (counter: number, attempt = 1): Enter => msg.enter(fence(4, counter), attempt);
+const request = (n = 1): Message => msg.request(4, n);
+const hold = (counter: number, asking: number[]): Message => msg.hold(fence(4, counter), asking);
 const service = (pad: Actor, to: 'open' | 'draining' | 'held') =>
   pad.step({ type: 'service', pad: 0, service: to });
 /** Another life of the pad, with the same disk. */
@@ -41,7 +30,7 @@ describe('a pad on hold', () => {
   it('evicts its occupant, which has the rest of its lease to leave (S1)', () => {
     const pad = Actor.ready(PAD).hear(0, enter(5));
     const { untilMs } = pad.pad().acceptor!.lease!;
-    pad.outputs = [];
+    pad.forget();
     service(pad, 'held');
     expect(pad.take(/refuse/)).toEqual([expect.stringContaining('reason=released')]);
     expect(pad.pad().acceptor!.lease).toMatchObject({ robot: 0, untilMs, revoked: true });
@@ -69,11 +58,10 @@ describe('a pad on hold', () => {
 describe('a draining pad', () => {
   /** r1 is on it, r2 waits. */
   function draining(): Actor {
-    const pad = Actor.ready(PAD).hear(0, request()).hear(0, enter(5)).hear(1, request());
-    pad.outputs = [];
+    const pad = Actor.ready(PAD).hear(0, request()).hear(0, enter(5)).hear(1, request()).forget();
     return service(pad, 'draining');
   }
-  const exit = (counter: number): Message => ({ kind: 'exit', pad: 0, fence: fence(4, counter) });
+  const exit = (counter: number): Message => msg.exit(fence(4, counter));
 
   it('lets the occupant finish, serves the waiting robots, and then goes on hold', () => {
     const pad = draining();
@@ -99,8 +87,7 @@ describe('a draining pad', () => {
   });
 
   it('stops waiting for a robot that is no longer listed as waiting', () => {
-    const pad = draining().hear(0, exit(5));
-    pad.outputs = [];
+    const pad = draining().hear(0, exit(5)).forget();
     for (let beats = 0; beats < 12; beats += 1) pad.hear(0, hold(5, [1])).wait(LAN.beatMs);
     expect(pad.take(/service/)).toEqual([]);
     for (let beats = 0; beats < 12; beats += 1) pad.hear(0, hold(5, [])).wait(LAN.beatMs);
@@ -120,16 +107,8 @@ describe('a draining pad', () => {
 });
 
 describe('a robot', () => {
-  const refuse = (robot: number, reason: 'held' | 'draining'): Message => ({
-    kind: 'refuse',
-    pad: 0,
-    robot,
-    fence: fence(0, 0),
-    attempt: 0,
-    reason,
-    highest: fence(0, 0),
-    waitMs: 6000,
-  });
+  const refuse = (robot: number, reason: 'held' | 'draining'): Message =>
+    msg.refuse(reason, fence(0, 0), fence(0, 0), { robot, attempt: 0, waitMs: 6000 });
 
   it('avoids a pad that is on hold, whichever robot was refused', () => {
     const robot = Actor.ready(0).hear(PAD, refuse(1, 'held'));
@@ -152,7 +131,7 @@ describe('a planned stop', () => {
 
   it('lets the next start skip the quarantine', () => {
     const pad = Actor.ready(PAD).hear(0, enter(5));
-    pad.hear(0, { kind: 'exit', pad: 0, fence: fence(4, 5) });
+    pad.hear(0, msg.exit(fence(4, 5)));
     pad.step({ type: 'stop', reason: 'shut down' });
     expect(quarantined(start(pad))).toBe(true);
     pad.step({ type: 'rest' });
@@ -179,8 +158,8 @@ describe('a planned stop', () => {
     const pad = Actor.ready(PAD)
       .hear(0, enter(5))
       .wait(LAN.leaseMs + 1)
-      .step({ type: 'rest' });
-    pad.outputs = [];
+      .step({ type: 'rest' })
+      .forget();
     expect(pad.hear(1, enter(7)).messages('admit')).toEqual([]);
   });
 });
@@ -195,14 +174,7 @@ describe('a pad that robots guard', () => {
   });
 
   /** r3 leads epoch 5. */
-  function leading(): Actor {
-    const leader = Actor.ready(2, { ...guarded, durable: { epoch: 4 } });
-    leader.state.context.setTimer('leader', leader.now);
-    const pads = [{ fence: fence(0, 0), holder: null, holds: false, queue: [] }];
-    leader.step({ type: 'tick' }).hear(1, { kind: 'vote', epoch: 5, candidate: 2, pads });
-    leader.outputs = [];
-    return leader;
-  }
+  const leading = (): Actor => Actor.leading(msg.NO_TOKEN, guarded).forget();
 
   it('is put on hold by the leader, which announces the hold repeatedly', () => {
     const leader = service(leading(), 'held');
@@ -225,8 +197,9 @@ describe('a pad that robots guard', () => {
   });
 
   it('stays on hold despite an outdated message, whose sender is corrected', () => {
-    const robot = Actor.ready(1, guarded).hear(2, closed(5, 2, [0]));
-    robot.outputs = [];
+    const robot = Actor.ready(1, guarded)
+      .hear(2, closed(5, 2, [0]))
+      .forget();
     robot.hear(0, closed(5, 1, [])).wait(LAN.beatMs);
     expect(robot.messages('closed')).toMatchObject([{ at: fence(5, 2), held: [0] }]);
   });
@@ -259,9 +232,9 @@ describe('a pad that robots guard', () => {
     service(leader, 'draining').wait(LAN.beatMs);
     expect(leader.take(/service/)).toEqual(['* service pad=0 service=draining']);
     expect(leader.member.isTurnedAway(0)).toBe(true);
-    leader.hear(0, { kind: 'enter', pad: 0, fence: fence(5, 3), attempt: 1, released: null });
-    leader.hear(0, { kind: 'exit', pad: 0, fence: fence(5, 3) });
-    leader.hear(0, { kind: 'hold', pad: 0, fence: fence(5, 3), asking: [] }).wait(5 * LAN.beatMs);
+    leader.hear(0, msg.enter(fence(5, 3)));
+    leader.hear(0, msg.exit(fence(5, 3)));
+    leader.hear(0, msg.hold(fence(5, 3))).wait(5 * LAN.beatMs);
     expect(leader.take(/service/)).toEqual(['* service pad=0 service=held']);
   });
 });

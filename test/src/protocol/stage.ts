@@ -1,21 +1,27 @@
 /**
  * Members on a stage: one step at a time, with every output written down, so that a test reads as a
- * transcript. There is no medium here; a test says who hears what, and when.
+ * transcript. A test says who hears what and when, or connects the members in a `Cluster`.
  */
+
 import { type Durable, freshDurable } from '../../../src/protocol/durable.ts';
 import type { Fence } from '../../../src/protocol/fence.ts';
+import type { GuardName } from '../../../src/protocol/index.ts';
 import { Member } from '../../../src/protocol/member.ts';
 import type { Message } from '../../../src/protocol/message.ts';
 import type { Roster } from '../../../src/protocol/roster.ts';
 import type { MemberInput, Output } from '../../../src/protocol/step.ts';
 import type { Timing } from '../../../src/protocol/timing.ts';
 import { LAN_TIMING } from '../../../src/radio/timing.ts';
+import * as msg from './messages.ts';
 
 export const LAN = LAN_TIMING;
+/** The controller of p1, in the default roster. */
+export const PAD = 3;
+export const DOCKED_MS = 180_000;
 
 export interface StageOptions {
   readonly robots?: number;
-  readonly guard?: 'controller' | 'robots';
+  readonly guard?: GuardName;
   readonly pads?: number;
   /** Puts the pads behind the corridor `w1`, whose index follows theirs. */
   readonly corridor?: boolean;
@@ -27,6 +33,8 @@ export interface StageOptions {
   /** What the disk has before the start; a settled member's without it. */
   readonly durable?: Partial<Durable>;
   readonly offPad?: boolean;
+  /** The robot whose line the swarm file lacks. */
+  readonly unlisted?: number;
 }
 
 export function rosterOf(options: StageOptions): Roster {
@@ -42,6 +50,7 @@ export function rosterOf(options: StageOptions): Roster {
     robots: Array.from({ length: robots }, (_, index) => ({
       id: `r${index + 1}`,
       rank: index + 1,
+      ...(index === options.unlisted && { unlisted: true as const }),
     })),
     pads: [
       ...Array.from({ length: pads }, (_, index) => ({ id: `p${index + 1}`, guard, ...through })),
@@ -86,8 +95,8 @@ function formatFields(fields: object, head: string): string {
   return [head, ...rest].filter((word) => word !== '').join(' ');
 }
 
-/** One output in one line; null for what a transcript is better without. */
-export function line(output: Output): string | null {
+/** One output in one line. */
+export function line(output: Output): string {
   switch (output.do) {
     case 'send': {
       const { kind, ...fields } = output.message;
@@ -109,23 +118,91 @@ export function line(output: Output): string | null {
   }
 }
 
-export class Actor {
+type Heard = Extract<MemberInput, { type: 'message' }>;
+
+export function heard(from: number, message: Message, boot = 1, sequence = 1): Heard {
+  return { type: 'message', from, boot, sequence, message, proven: true };
+}
+
+/** Drives a state machine of the core: a member of the protocol, or a role. */
+export abstract class Stepper<Input, Out extends { readonly do: string }> {
+  now = 1000;
+  outputs: Out[] = [];
+
+  abstract step(input: Input | Heard | { readonly type: 'tick' }): this;
+  abstract nextDeadlineMs(): number | null;
+
+  hear(from: number, message: Message, boot = 1): this {
+    return this.step(heard(from, message, boot));
+  }
+
+  /** Lets time pass, with a tick at each deadline. */
+  wait(forMs: number): this {
+    const endMs = this.now + forMs;
+    for (let turns = 0; turns < 5000; turns += 1) {
+      const nextMs = this.nextDeadlineMs();
+      if (nextMs === null || nextMs > endMs) break;
+      this.now = Math.max(this.now, nextMs);
+      this.step({ type: 'tick' });
+    }
+    this.now = endMs;
+    return this;
+  }
+
+  /** Drops the outputs so far. */
+  forget(): this {
+    this.outputs = [];
+    return this;
+  }
+
+  /** The outputs of one kind since the last `forget`, `take` or `messages`. */
+  all<Kind extends Out['do']>(kind: Kind): Extract<Out, { do: Kind }>[] {
+    return this.outputs.filter(
+      (output): output is Extract<Out, { do: Kind }> => output.do === kind,
+    );
+  }
+
+  /** Takes the messages of a kind that were put out. */
+  messages<Kind extends Message['kind']>(kind: Kind): msg.Of<Kind>[] {
+    const sent = this.outputs
+      .splice(0)
+      .flatMap((output) => ('message' in output ? [output.message as Message] : []));
+    return sent.filter((message): message is msg.Of<Kind> => message.kind === kind);
+  }
+
+  protected record(output: Out): void {
+    if ('assumption' in output) throw new Error(`assertion: ${output.assumption}`);
+    this.outputs.push(output);
+  }
+}
+
+/** The network of an actor that is not alone. */
+export interface Medium {
+  readonly now: number;
+  readonly sequence: number;
+  /** Is told each output. Returns the frame of a message. */
+  carry(from: Actor, output: Output): Heard | undefined;
+}
+
+export class Actor extends Stepper<MemberInput, Output> {
   readonly member: Member;
   readonly roster: Roster;
   readonly self: number;
-  now = 1000;
-  outputs: Output[] = [];
+  medium: Medium | undefined;
   private durable: Durable;
 
-  constructor(self: number, options: StageOptions = {}) {
+  constructor(self: number, options: StageOptions = {}, medium?: Medium) {
+    super();
     this.roster = rosterOf(options);
     this.self = self;
+    this.medium = medium;
+    this.now = medium?.now ?? this.now;
     this.durable = { ...settled(this.roster), ...options.durable };
     const { timing = LAN, maxOvertakes = 4, undockMs = 0 } = options;
     const config = { roster: this.roster, timing, self, maxOvertakes, undockMs };
-    this.member = new Member(config, this.durable, 42);
-    this.step({ type: 'start', offPad: options.offPad ?? true, reason: 'start' });
-    this.outputs = [];
+    const seed = medium ? this.durable.disk * 1000 + medium.sequence : 42;
+    this.member = new Member(config, this.durable, seed);
+    this.step({ type: 'start', offPad: options.offPad ?? true, reason: 'start' }).forget();
   }
 
   /** Past the quarantine of its acceptors, with nothing left to say. */
@@ -135,8 +212,18 @@ export class Actor {
     actor.now = Math.max(actor.now, quarantineUntilMs);
     const { timers } = actor.state.context;
     for (const key of timers.due(Number.POSITIVE_INFINITY)) timers.delete(key);
-    actor.outputs = [];
-    return actor;
+    return actor.forget();
+  }
+
+  /** r1 wants the pad, and has just received this token from r2 and sent its first ENTER. */
+  static asking(options: StageOptions = {}, token = msg.token(fence(5, 10))): Actor {
+    return Actor.ready(0, options).want().hear(1, token);
+  }
+
+  /** r3 has just won epoch 5, with a vote of r2 that reports this about the pad. */
+  static leading(pad = msg.NO_TOKEN, options: StageOptions = {}): Actor {
+    const robot = Actor.ready(2, { ...options, durable: { epoch: 4 } });
+    return robot.missLeader().hear(1, msg.vote(5, 2, pad));
   }
 
   /** What the member has in memory. */
@@ -155,55 +242,47 @@ export class Actor {
     return { view, acceptor, entry, want, token: token.held, passing: token.passing };
   }
 
+  nextDeadlineMs(): number | null {
+    return this.member.nextDeadlineMs();
+  }
+
   step(input: MemberInput): this {
     const inputs = [input];
     for (let next = inputs.shift(); next; next = inputs.shift())
       for (const output of this.member.step(next, this.now)) {
-        if (output.do === 'assertion-failed') throw new Error(`assertion: ${output.assumption}`);
-        this.outputs.push(output);
+        this.record(output);
         if (output.do === 'persist') this.durable = output.durable;
+        const frame = this.medium?.carry(this, output);
         if (output.do === 'send' && output.self)
-          inputs.push(this.heard(this.self, output.message, this.state.context.durable.boot));
+          inputs.push(frame ?? heard(this.self, output.message, this.state.context.durable.boot));
       }
     return this;
   }
 
-  hear(from: number, message: Message, boot = 1): this {
-    return this.step(this.heard(from, message, boot));
+  /** Requests the first pad. */
+  want(): this {
+    return this.step({ type: 'want', pad: 0, urgency: 0 });
   }
 
-  private heard(from: number, message: Message, boot: number): MemberInput {
-    return { type: 'message', from, boot, sequence: 1, message, proven: true };
+  /** Its wait for a leader ends now. */
+  missLeader(): this {
+    this.state.context.setTimer('leader', this.now);
+    return this.step({ type: 'tick' });
   }
 
-  /** Lets time pass, with a tick at each deadline. */
-  wait(forMs: number): this {
-    const endMs = this.now + forMs;
-    for (let turns = 0; turns < 5000; turns += 1) {
-      const nextMs = this.member.nextDeadlineMs();
-      if (nextMs === null || nextMs > endMs) break;
-      this.now = Math.max(this.now, nextMs);
-      this.step({ type: 'tick' });
-    }
-    this.now = endMs;
-    return this;
+  /** Its answer to an ENTER: `admit`, or the reason for the refusal. */
+  answer(from: number, enter: Message): string | undefined {
+    const [said] = this.forget()
+      .hear(from, enter)
+      .take(/^> (admit|refuse)/);
+    return said?.match(/reason=(\S+)/)?.[1] ?? said?.match(/admit/)?.[0];
   }
 
   /** Takes what was put out since the last time, as lines. */
   take(pattern = /^[>@*-]/): string[] {
-    const taken = this.outputs;
-    this.outputs = [];
-    return taken
+    return this.outputs
+      .splice(0)
       .map(line)
-      .filter((shown): shown is string => shown !== null && pattern.test(shown));
-  }
-
-  /** Takes the messages of a kind that were put out. */
-  messages<K extends Message['kind']>(kind: K): Extract<Message, { kind: K }>[] {
-    const messages = this.outputs.flatMap((output) =>
-      output.do === 'send' && output.message.kind === kind ? [output.message] : [],
-    );
-    this.outputs = [];
-    return messages as Extract<Message, { kind: K }>[];
+      .filter((shown) => pattern.test(shown));
   }
 }

@@ -1,6 +1,8 @@
 /** Where one channel is shared by all, answers to one frame come one after the other. r1..r5 by rank. */
+
 import { describe, expect, it } from 'vitest';
 import type { Message } from '../../../src/protocol/message.ts';
+import * as msg from './messages.ts';
 import { Actor, fence, LAN, type StageOptions } from './stage.ts';
 
 const STAGGER_MS = 100;
@@ -8,29 +10,9 @@ const SHARED: StageOptions = { robots: 5, timing: { ...LAN, staggerMs: STAGGER_M
 const PASSIVE: StageOptions = { ...SHARED, guard: 'robots' };
 
 const claim = (epoch: number): Message => ({ kind: 'claim', epoch });
-const knows = { fence: fence(0, 0), holder: null, holds: false, queue: [] };
-const vote = (epoch: number, candidate: number): Message => ({
-  kind: 'vote',
-  epoch,
-  candidate,
-  pads: [knows],
-});
 const coordinator = (epoch: number): Message => ({ kind: 'coordinator', epoch, disk: 0 });
-const enter = (attempt: number, counter = 4): Message => ({
-  kind: 'enter',
-  pad: 0,
-  fence: fence(3, counter),
-  attempt,
-  released: null,
-});
-const admit = (attempt: number): Message => ({
-  kind: 'admit',
-  pad: 0,
-  robot: 0,
-  fence: fence(3, 4),
-  attempt,
-  leaseMs: LAN.leaseMs,
-});
+const enter = (attempt: number, counter = 4): Message => msg.enter(fence(3, counter), attempt);
+const admit = (attempt: number): Message => msg.admit(fence(3, 4), attempt);
 const hello = (asks?: number[]): Message => ({
   kind: 'hello',
   nonce: 9,
@@ -52,14 +34,14 @@ describe('votes', () => {
 
   it('are suppressed if the candidate already has a majority', () => {
     const r1 = Actor.ready(0, SHARED).hear(3, claim(7));
-    r1.hear(2, vote(7, 3))
-      .hear(1, vote(7, 3))
+    r1.hear(2, msg.vote(7, 3))
+      .hear(1, msg.vote(7, 3))
       .wait(5 * STAGGER_MS);
     expect(r1.messages('vote')).toEqual([]);
     // It has not heard them, and asks again.
     r1.hear(3, claim(7))
-      .hear(2, vote(7, 3))
-      .hear(1, vote(7, 2))
+      .hear(2, msg.vote(7, 3))
+      .hear(1, msg.vote(7, 2))
       .wait(5 * STAGGER_MS);
     expect(r1.messages('vote')).toHaveLength(1);
   });
@@ -80,8 +62,7 @@ describe('votes', () => {
 
   it('are awaited until all have had time to arrive', () => {
     const r5 = Actor.ready(4, SHARED);
-    r5.state.context.setTimer('leader', r5.now);
-    r5.step({ type: 'tick' });
+    r5.missLeader();
     expect(r5.messages('claim')).toHaveLength(1);
     const roundMs = 2 * LAN.slotMs + 6 * STAGGER_MS;
     expect(r5.wait(roundMs - 1).messages('claim')).toEqual([]);
@@ -142,7 +123,7 @@ describe('admissions to a passive pad', () => {
 
   it('are never sent after the lease has ended', () => {
     const r4 = Actor.ready(3, PASSIVE).hear(0, enter(1));
-    r4.hear(0, { kind: 'exit', pad: 0, fence: fence(3, 4) });
+    r4.hear(0, msg.exit(fence(3, 4)));
     expect(r4.wait(5 * STAGGER_MS).messages('admit')).toEqual([]);
   });
 });

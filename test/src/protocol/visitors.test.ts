@@ -21,10 +21,11 @@ function visited(): Cluster {
 test('a visitor is admitted to the pad in its turn', () => {
   const company = visited();
   for (const robot of [V1, 0, V2]) {
-    company.actors[robot]!.step({ type: 'want', pad: 0, urgency: 0 });
+    company.actors[robot]!.want();
     company.wait(50);
   }
-  const entries = () => company.events.flatMap(({ event, by }) => (event === 'enter' ? [by] : []));
+  const entries = () =>
+    company.outputs.flatMap((output) => (output.do === 'entered' ? output.by : []));
   for (const robot of [V1, 0, V2]) {
     company.wait(300);
     expect(entries().at(-1)).toBe(robot);
@@ -39,8 +40,8 @@ test('a visitor of any rank does not vote, lead or count toward a majority', () 
   // Of three robots one is left, and visitors do not stand in for the others.
   for (const robot of [1, 2]) company.away.add(robot);
   company.wait(6000);
-  const leaders = company.events.flatMap((event) =>
-    event.event === 'leader' ? [event.leader] : [],
+  const leaders = company.outputs.flatMap((output) =>
+    output.do === 'event' && output.event.event === 'leader' ? output.event.leader : [],
   );
   expect(new Set(leaders)).toEqual(new Set([2]));
   expect(company.actors[0]!.state.election.phase).not.toBe('leading');

@@ -1,17 +1,12 @@
 /** Elections: votes, claims, answers. r1..r5 by rank, p1 has a controller; roster index = name - 1. */
+
 import { describe, expect, it } from 'vitest';
 import type { Message } from '../../../src/protocol/message.ts';
+import * as msg from './messages.ts';
 import { Actor, fence, LAN, type StageOptions } from './stage.ts';
 
 const FIVE: StageOptions = { robots: 5 };
 const claim = (epoch: number): Message => ({ kind: 'claim', epoch });
-const knows = { fence: fence(0, 0), holder: null, holds: false, queue: [] };
-const vote = (epoch: number, candidate: number): Message => ({
-  kind: 'vote',
-  epoch,
-  candidate,
-  pads: [knows],
-});
 const beat = (epoch: number): Message => ({
   kind: 'beat',
   epoch,
@@ -20,11 +15,8 @@ const beat = (epoch: number): Message => ({
 });
 
 /** A robot that is about to look for a leader. */
-function looking(self: number, options: StageOptions = {}): Actor {
-  const robot = Actor.ready(self, { ...FIVE, ...options });
-  robot.state.context.setTimer('leader', robot.now);
-  return robot.step({ type: 'tick' });
-}
+const looking = (self: number, options: StageOptions = {}): Actor =>
+  Actor.ready(self, { ...FIVE, ...options }).missLeader();
 
 describe('a vote', () => {
   it('is saved before it is sent, and is cast once per epoch (S2)', () => {
@@ -68,8 +60,7 @@ describe('a vote', () => {
   });
 
   it('is denied to a candidate that ranks below a live leader', () => {
-    const robot = Actor.ready(0, FIVE).hear(3, beat(6));
-    robot.outputs = [];
+    const robot = Actor.ready(0, FIVE).hear(3, beat(6)).forget();
     expect(robot.hear(2, claim(7)).take(/^>/)).toEqual(['> answer epoch=7']);
     expect(robot.hear(4, claim(8)).messages('vote')).toHaveLength(1);
     const deaf = Actor.ready(0, FIVE).hear(3, beat(6));
@@ -80,16 +71,7 @@ describe('a vote', () => {
   it('reports what the voter knows, and whether it holds the token', () => {
     const robot = Actor.ready(1, FIVE);
     const queue = [{ robot: 4, life: 1, urgency: 2 as const, overtaken: 1 }];
-    robot.hear(0, {
-      kind: 'token',
-      pad: 0,
-      to: 2,
-      toBoot: 1,
-      fence: fence(3, 9),
-      released: null,
-      lastServed: [0, 0, 0, 0, 0],
-      queue,
-    });
+    robot.hear(0, msg.token(fence(3, 9), { to: 2, lastServed: [0, 0, 0, 0, 0], queue }));
     robot.hear(3, claim(7));
     expect(robot.messages('vote')[0]!.pads).toEqual([
       { fence: fence(3, 9), holder: 2, holds: false, queue },
@@ -108,15 +90,14 @@ describe('a claim', () => {
 
   it('exceeds every known epoch, whether or not it was won', () => {
     const robot = Actor.ready(4, FIVE).hear(1, { kind: 'answer', epoch: 30 });
-    robot.state.context.setTimer('leader', robot.now);
-    expect(robot.step({ type: 'tick' }).messages('claim')).toEqual([{ kind: 'claim', epoch: 31 }]);
+    expect(robot.missLeader().messages('claim')).toEqual([{ kind: 'claim', epoch: 31 }]);
   });
 
   it('wins with the votes of a majority of the roster, each counted once', () => {
     const robot = looking(4);
-    robot.hear(0, vote(1, 4)).hear(0, vote(1, 4)).hear(0, vote(1, 4));
+    robot.hear(0, msg.vote(1, 4)).hear(0, msg.vote(1, 4)).hear(0, msg.vote(1, 4));
     expect(robot.take(/leader/)).toEqual([]);
-    robot.hear(1, vote(1, 4));
+    robot.hear(1, msg.vote(1, 4));
     expect(robot.take(/^[>*]/)).toEqual([
       '* leader leader=4 epoch=1',
       '> coordinator epoch=1 disk=0',
@@ -127,13 +108,17 @@ describe('a claim', () => {
 
   it('does not win with votes for another epoch or robot, or after voting for a rival', () => {
     const robot = looking(4);
-    robot.hear(0, vote(2, 4)).hear(1, vote(1, 3)).hear(2, vote(0, 4)).hear(5, vote(1, 4));
-    robot.hear(3, vote(1, 4));
+    robot
+      .hear(0, msg.vote(2, 4))
+      .hear(1, msg.vote(1, 3))
+      .hear(2, msg.vote(0, 4))
+      .hear(5, msg.vote(1, 4));
+    robot.hear(3, msg.vote(1, 4));
     expect(robot.take(/leader/)).toEqual([]);
     // r4 cannot win its vote once it has given it to itself; but an older claim it may give up.
     const other = looking(2);
     other.wait(10 * LAN.slotMs).hear(4, claim(9));
-    other.hear(0, vote(1, 2)).hear(1, vote(1, 2));
+    other.hear(0, msg.vote(1, 2)).hear(1, msg.vote(1, 2));
     expect(other.take(/leader/)).toEqual([]);
   });
 
@@ -153,7 +138,7 @@ describe('an election', () => {
   it('needs ELECTION, CLAIM and COORDINATOR in addition to the votes', () => {
     const robot = looking(2);
     robot.wait((2 + 2) * LAN.slotMs);
-    robot.hear(0, vote(1, 2)).hear(1, vote(1, 2));
+    robot.hear(0, msg.vote(1, 2)).hear(1, msg.vote(1, 2));
     expect(robot.take(/^>/).map((said) => said.split(' ')[1])).toEqual([
       'election',
       'claim!',
@@ -164,8 +149,7 @@ describe('an election', () => {
 
   it('is answered in slots by rank, the highest first', () => {
     const slotsUntilAnswer = (self: number): number => {
-      const robot = Actor.ready(self, FIVE).hear(4, beat(1));
-      robot.outputs = [];
+      const robot = Actor.ready(self, FIVE).hear(4, beat(1)).forget();
       robot.hear(0, { kind: 'election', epoch: 1 });
       for (let slot = 0; slot < 20; slot += 1) {
         robot.step({ type: 'tick' });
@@ -178,8 +162,10 @@ describe('an election', () => {
   });
 
   it('is answered only by robots that have not heard a higher rank answer', () => {
-    const robot = Actor.ready(2, FIVE).hear(4, beat(1)).hear(0, { kind: 'election', epoch: 1 });
-    robot.outputs = [];
+    const robot = Actor.ready(2, FIVE)
+      .hear(4, beat(1))
+      .hear(0, { kind: 'election', epoch: 1 })
+      .forget();
     robot.hear(3, { kind: 'answer', epoch: 1 }).wait(5 * LAN.slotMs);
     expect(robot.messages('answer')).toEqual([]);
     robot.hear(4, beat(1)).hear(0, { kind: 'election', epoch: 1 });
@@ -188,8 +174,7 @@ describe('an election', () => {
   });
 
   it('is stopped by an answer from a higher rank', () => {
-    const robot = looking(2).hear(3, { kind: 'answer', epoch: 4 });
-    robot.outputs = [];
+    const robot = looking(2).hear(3, { kind: 'answer', epoch: 4 }).forget();
     robot.wait(6 * LAN.slotMs);
     expect(robot.messages('claim')).toEqual([]);
   });
@@ -201,7 +186,7 @@ describe('an election', () => {
   });
 
   it('is answered by the current leader with a heartbeat', () => {
-    const robot = looking(4).hear(0, vote(1, 4)).hear(1, vote(1, 4));
+    const robot = looking(4).hear(0, msg.vote(1, 4)).hear(1, msg.vote(1, 4));
     robot.wait(LAN.beatMs).take();
     robot.hear(0, { kind: 'election', epoch: 1 }).wait(2 * LAN.slotMs);
     expect(robot.messages('beat')).toHaveLength(1);

@@ -49,8 +49,15 @@ export class TransmitStage {
     });
   }
 
-  run(forMs: number): void {
+  /** Queues a frame of 40 bytes for each name. */
+  send(...names: number[]): this {
+    for (const name of names) this.queue.send(frameOf(name, 40));
+    return this;
+  }
+
+  run(forMs: number): this {
     this.schedule.run(this.schedule.nowMs + forMs);
+    return this;
   }
 
   /** First bytes of all frames that the module got. */

@@ -21,28 +21,23 @@ function answer({ queue }: TransmitStage, name: number): void {
 
 describe('a coordination frame', () => {
   test('leaves room for the answer to the previous one', () => {
-    const stage = new TransmitStage();
-    for (const name of [1, 2, 3]) stage.queue.send(frameOf(name, 40));
+    const stage = new TransmitStage().send(1, 2, 3);
     expect(stage.names).toEqual([1]);
-    stage.run(1000);
-    expect(stage.names).toEqual([1, 2, 3]);
+    expect(stage.run(1000).names).toEqual([1, 2, 3]);
     expect(busyMs(HC12, 40)).toBeCloseTo(BUSY_40, 2);
     expect(1.5 * endToEndMs(HC12, 40)).toBeCloseTo(ANSWER_MS, 1);
     expect(stage.times).toEqual([0, SECOND_MS, 531.29]);
   });
 
   test('leaves room for the answer to that answer too', () => {
-    const stage = new TransmitStage();
-    for (const name of [1, 2]) stage.queue.send(frameOf(name, 40));
+    const stage = new TransmitStage().send(1, 2);
     stage.run(200);
     stage.queue.heard(20);
-    stage.run(1000);
-    expect(stage.times).toEqual([0, 386.26]);
+    expect(stage.run(1000).times).toEqual([0, 386.26]);
   });
 
   test('answers at once', () => {
-    const stage = new TransmitStage({ fraction: () => 0.9 });
-    stage.queue.send(frameOf(1, 40));
+    const stage = new TransmitStage({ fraction: () => 0.9 }).send(1);
     stage.run(100);
     answer(stage, 2);
     expect(stage.times).toEqual([0, 100]);
@@ -61,8 +56,7 @@ describe('a coordination frame', () => {
   test('with a reserved slot waits only for the module', () => {
     const stage = new TransmitStage({ fraction: () => 0.5 });
     for (const name of [1, 2]) stage.queue.send(frameOf(name, 40), { hasSlot: true });
-    stage.run(1000);
-    expect(stage.times).toEqual([0, BUSY_40]);
+    expect(stage.run(1000).times).toEqual([0, BUSY_40]);
   });
 
   test('waits up to two frame times after an unanswered one, so that retries have no fixed spacing', () => {
@@ -80,7 +74,7 @@ describe('one frame in flight', () => {
   test('the sender may reuse the buffer of a queued frame', () => {
     const stage = new TransmitStage();
     const frame = frameOf(2, 40);
-    stage.queue.send(frameOf(1, 40));
+    stage.send(1);
     stage.queue.send(frame);
     frame.fill(9);
     stage.run(1000);
@@ -89,40 +83,33 @@ describe('one frame in flight', () => {
 
   test('a frame that is sent from within put waits for its turn', () => {
     const stage = new TransmitStage();
-    stage.onPut = ([name]) => name === 1 && stage.queue.send(frameOf(2, 40));
-    stage.queue.send(frameOf(1, 40));
+    stage.onPut = ([name]) => name === 1 && stage.send(2);
+    stage.send(1);
     expect(stage.names).toEqual([1]);
-    stage.run(1000);
-    expect(stage.times).toEqual([0, SECOND_MS]);
+    expect(stage.run(1000).times).toEqual([0, SECOND_MS]);
   });
 
   test('completion signals are ignored if the end of a frame is computed', () => {
-    const stage = new TransmitStage();
-    stage.queue.send(frameOf(1, 40));
+    const stage = new TransmitStage().send(1);
     stage.run(79);
     stage.queue.finished();
     answer(stage, 2);
-    stage.run(0);
-    expect(stage.names).toEqual([1]);
-    stage.run(1);
-    expect(stage.names).toEqual([1, 2]);
+    expect(stage.run(0).names).toEqual([1]);
+    expect(stage.run(1).names).toEqual([1, 2]);
   });
 });
 
 describe('a signalled end of transmission', () => {
   const twoFrames = () => {
-    const stage = new TransmitStage({ completion: 'signalled' });
-    for (const name of [1, 2]) stage.queue.send(frameOf(name, 40));
+    const stage = new TransmitStage({ completion: 'signalled' }).send(1, 2);
     return stage;
   };
 
   test('occurs when the module signals it', () => {
     const stage = twoFrames();
-    stage.run(120);
-    expect(stage.names).toEqual([1]);
+    expect(stage.run(120).names).toEqual([1]);
     stage.queue.finished();
-    stage.run(1000);
-    expect(stage.times[1]).toBeCloseTo(120 + ANSWER_MS, 1);
+    expect(stage.run(1000).times[1]).toBeCloseTo(120 + ANSWER_MS, 1);
   });
 
   test('is not before the frame can have left the antenna', () => {
@@ -131,51 +118,44 @@ describe('a signalled end of transmission', () => {
     stage.queue.finished();
     stage.queue.finished();
     expect(stage.names).toEqual([1]);
-    stage.run(1000);
-    expect(stage.times).toEqual([0, SECOND_MS]);
+    expect(stage.run(1000).times).toEqual([0, SECOND_MS]);
   });
 
   test('times out if the signal is lost, and a late signal does not end the next frame', () => {
     const stage = new TransmitStage({ completion: 'signalled' });
     const boundMs = longestBusyMs(HC12, 40);
     expect(boundMs).toBeCloseTo(2 * BUSY_40, 1);
-    stage.queue.send(frameOf(1, 40));
+    stage.send(1);
     answer(stage, 2);
     stage.run(boundMs - 0.01);
     expect(stage.names).toEqual([1]);
-    stage.run(0.02);
-    expect(stage.names).toEqual([1, 2]);
+    expect(stage.run(0.02).names).toEqual([1, 2]);
     stage.queue.finished();
     answer(stage, 3);
-    stage.run(79);
-    expect(stage.names).toEqual([1, 2]);
-    stage.run(1);
-    expect(stage.names).toEqual([1, 2, 3]);
+    expect(stage.run(79).names).toEqual([1, 2]);
+    expect(stage.run(1).names).toEqual([1, 2, 3]);
   });
 
   test('may be signalled from within put', () => {
     const stage = new TransmitStage({ completion: 'signalled' });
     stage.onPut = () => stage.queue.finished();
-    for (const name of [1, 2]) stage.queue.send(frameOf(name, 40));
-    stage.run(1000);
-    expect(stage.times).toEqual([0, SECOND_MS]);
+    stage.send(1, 2);
+    expect(stage.run(1000).times).toEqual([0, SECOND_MS]);
   });
 
   test('counts once, and a second signal is ignored', () => {
-    const stage = new TransmitStage({ completion: 'signalled', holdOffMs: () => 100 });
-    for (const name of [1, 2]) stage.queue.send(frameOf(name, 40));
+    const stage = new TransmitStage({ completion: 'signalled', holdOffMs: () => 100 }).send(1, 2);
     for (const afterMs of [90, 90]) {
       stage.run(afterMs);
       stage.queue.finished();
     }
-    stage.run(1000);
-    expect(stage.times).toEqual([0, 526.26]);
+    expect(stage.run(1000).times).toEqual([0, 526.26]);
   });
 
   test('is ignored when no frame is in flight', () => {
     const stage = new TransmitStage({ completion: 'signalled' });
     stage.queue.finished();
-    stage.queue.send(frameOf(1, 40));
+    stage.send(1);
     expect(stage.names).toEqual([1]);
   });
 });
@@ -203,8 +183,7 @@ describe('the transmit queue', () => {
     const stage = new TransmitStage();
     // 100 bytes and their answer take 360 ms. The fourth begins after 1080 ms, and the fifth would after 1440.
     for (let name = 1; name <= 6; name += 1) stage.queue.send(frameOf(name, 100));
-    stage.run(2000);
-    expect(stage.names).toEqual([1, 2, 3, 4]);
+    expect(stage.run(2000).names).toEqual([1, 2, 3, 4]);
     expect(stage.losses).toEqual([
       [5, 'stale'],
       [6, 'stale'],
@@ -215,9 +194,8 @@ describe('the transmit queue', () => {
     const stage = new TransmitStage();
     for (let name = 1; name <= 5; name += 1) stage.queue.send(frameOf(name, 100));
     stage.run(1200);
-    stage.queue.send(frameOf(6, 40));
-    stage.run(2000);
-    expect(stage.names).toEqual([1, 2, 3, 4, 6]);
+    stage.send(6);
+    expect(stage.run(2000).names).toEqual([1, 2, 3, 4, 6]);
   });
 });
 
@@ -225,14 +203,12 @@ describe('reports', () => {
   const always = (name = 101, bytes = 40) => only('routine', () => frameOf(name, bytes));
 
   test('wait for all coordination frames and their answers, and are requested one at a time', () => {
-    const stage = new TransmitStage({ reportShare: 1, profile: NO_DUTY });
-    stage.queue.send(frameOf(1, 40));
+    const stage = new TransmitStage({ reportShare: 1, profile: NO_DUTY }).send(1);
     stage.queue.setReports(sourceOf(frameOf(101, 40), frameOf(102, 40)));
-    stage.queue.send(frameOf(2, 40));
+    stage.send(2);
     stage.run(600);
-    stage.queue.send(frameOf(3, 40));
-    stage.run(2000);
-    expect(stage.names).toEqual([1, 2, 101, 3, 102]);
+    stage.send(3);
+    expect(stage.run(2000).names).toEqual([1, 2, 101, 3, 102]);
     expect(stage.times[2]).toBeCloseTo(2 * SECOND_MS, 1);
   });
 
@@ -241,8 +217,7 @@ describe('reports', () => {
     stage.queue.setReports(always());
     stage.run(150);
     stage.queue.heard(40);
-    stage.run(1000);
-    expect(stage.times[0]).toBeCloseTo(150 + ANSWER_MS, 1);
+    expect(stage.run(1000).times[0]).toBeCloseTo(150 + ANSWER_MS, 1);
   });
 
   test.each([
@@ -253,8 +228,10 @@ describe('reports', () => {
   ] as const)('of the priority %s wait for a random part of %i frame times', (priority, frames) => {
     const stage = new TransmitStage({ fraction: () => 0.5 });
     stage.queue.setReports(only(priority, () => frameOf(101, 40)));
-    stage.run(5000);
-    expect(stage.times[0]).toBeCloseTo(ANSWER_MS + (frames / 2) * endToEndMs(HC12, 40), 1);
+    expect(stage.run(5000).times[0]).toBeCloseTo(
+      ANSWER_MS + (frames / 2) * endToEndMs(HC12, 40),
+      1,
+    );
   });
 
   test('contain the data from when they are sent, not from when they were scheduled', () => {
@@ -262,8 +239,7 @@ describe('reports', () => {
     let newest = 101;
     stage.queue.setReports(only('routine', () => frameOf(newest, 40)));
     newest = 102;
-    stage.run(300);
-    expect(stage.names).toEqual([102]);
+    expect(stage.run(300).names).toEqual([102]);
   });
 
   test('are requested from an empty source again only after wake', () => {
@@ -272,12 +248,10 @@ describe('reports', () => {
     stage.queue.setReports(only('routine', () => reports.shift() ?? null));
     stage.run(1000);
     reports.push(frameOf(101, 40));
-    stage.queue.send(frameOf(1, 40));
-    stage.run(10_000);
-    expect(stage.names).toEqual([1]);
+    stage.send(1);
+    expect(stage.run(10_000).names).toEqual([1]);
     stage.queue.wake();
-    stage.run(1000);
-    expect(stage.names).toEqual([1, 101]);
+    expect(stage.run(1000).names).toEqual([1, 101]);
   });
 
   test('use one percent of the channel time by default', () => {
@@ -320,20 +294,18 @@ describe('reports', () => {
     stage.run(200);
     stage.queue.setReports(null);
     stage.queue.wake();
-    stage.run(10_000);
-    expect(stage.names).toEqual([101]);
+    expect(stage.run(10_000).names).toEqual([101]);
   });
 
   test('are sent before a coordination frame that is queued while they are built', () => {
     const stage = new TransmitStage();
     stage.queue.setReports(
       only('routine', () => {
-        stage.queue.send(frameOf(1, 40));
+        stage.send(1);
         return frameOf(101, 40);
       }),
     );
-    stage.run(1000);
-    expect(stage.names).toEqual([101, 1]);
+    expect(stage.run(1000).names).toEqual([101, 1]);
     expect(stage.times[1]! - stage.times[0]!).toBeCloseTo(BUSY_40, 1);
   });
 
@@ -351,9 +323,8 @@ test('a command leaves room for its reply', () => {
   const commands = [frameOf(101, 40), frameOf(102, 40)];
   stage.queue.setReports(only('command', () => commands.shift() ?? null));
   stage.run(500);
-  stage.queue.send(frameOf(1, 40));
-  stage.run(1000);
-  expect(stage.names).toEqual([101, 102, 1]);
+  stage.send(1);
+  expect(stage.run(1000).names).toEqual([101, 102, 1]);
   for (const at of [1, 2])
     expect(stage.times[at]! - stage.times[at - 1]!).toBeCloseTo(SECOND_MS, 1);
 });
@@ -364,25 +335,23 @@ describe('the hold-off for a relay', () => {
   test('follows a received frame', () => {
     const stage = new TransmitStage({ holdOffMs });
     stage.queue.heard(40);
-    stage.queue.send(frameOf(1, 40));
+    stage.send(1);
     expect(stage.names).toEqual([]);
-    stage.run(1000);
-    expect(stage.times).toEqual([124.18]);
+    expect(stage.run(1000).times).toEqual([124.18]);
   });
 
   test('after a long frame is not cut short by a short frame', () => {
     const stage = new TransmitStage({ holdOffMs });
     stage.queue.heard(200);
     stage.queue.heard(20);
-    stage.queue.send(frameOf(1, 40));
+    stage.send(1);
     stage.run(1000);
     expect(stage.puts[0]!.atMs).toBeCloseTo(holdOffMs(200), 6);
   });
 
   test('follows a transmitted frame', () => {
     for (const completion of ['computed', 'signalled'] as const) {
-      const stage = new TransmitStage({ holdOffMs, completion });
-      stage.queue.send(frameOf(1, 40));
+      const stage = new TransmitStage({ holdOffMs, completion }).send(1);
       stage.run(80);
       stage.queue.finished();
       answer(stage, 2);
@@ -395,27 +364,24 @@ describe('the hold-off for a relay', () => {
   test('does not make waiting frames stale', () => {
     const stage = new TransmitStage({ holdOffMs });
     for (let name = 1; name <= 5; name += 1) stage.queue.send(frameOf(name, 40));
-    stage.run(5000);
-    expect(stage.names).toEqual([1, 2, 3, 4, 5]);
+    expect(stage.run(5000).names).toEqual([1, 2, 3, 4, 5]);
   });
 
   test('does not apply without a relay', () => {
     const stage = new TransmitStage();
     stage.queue.heard(200);
-    stage.queue.send(frameOf(1, 40));
+    stage.send(1);
     expect(stage.names).toEqual([1]);
   });
 });
 
 describe('when the link goes down', () => {
   test('no previously queued frame is sent later', () => {
-    const stage = new TransmitStage();
-    for (const name of [1, 2, 3]) stage.queue.send(frameOf(name, 40));
+    const stage = new TransmitStage().send(1, 2, 3);
     stage.queue.clear();
     stage.run(10_000);
-    stage.queue.send(frameOf(4, 40));
-    stage.run(10_000);
-    expect(stage.names).toEqual([1, 4]);
+    stage.send(4);
+    expect(stage.run(10_000).names).toEqual([1, 4]);
     expect(stage.losses).toEqual([]);
   });
 
@@ -423,29 +389,25 @@ describe('when the link goes down', () => {
     const stage = new TransmitStage({ reportShare: 1 });
     stage.queue.setReports(sourceOf(frameOf(101, 40)));
     stage.queue.clear();
-    stage.run(10_000);
-    expect(stage.names).toEqual([]);
+    expect(stage.run(10_000).names).toEqual([]);
     stage.queue.wake();
-    stage.run(1000);
-    expect(stage.names).toEqual([101]);
+    expect(stage.run(1000).names).toEqual([101]);
   });
 
   test('the queue waits for the transmission to end, but not for a missing signal', () => {
-    const stage = new TransmitStage({ completion: 'signalled' });
-    stage.queue.send(frameOf(1, 40));
+    const stage = new TransmitStage({ completion: 'signalled' }).send(1);
     stage.queue.clear();
-    stage.queue.send(frameOf(2, 40));
+    stage.send(2);
     stage.queue.finished();
     expect(stage.names).toEqual([1]);
-    stage.run(1000);
-    expect(stage.times).toEqual([0, BUSY_40]);
+    expect(stage.run(1000).times).toEqual([0, BUSY_40]);
   });
 
   test('the hold-off for a relay is canceled', () => {
     const stage = new TransmitStage({ holdOffMs: () => 1000 });
     stage.queue.heard(40);
     stage.queue.clear();
-    stage.queue.send(frameOf(1, 40));
+    stage.send(1);
     expect(stage.names).toEqual([1]);
   });
 });

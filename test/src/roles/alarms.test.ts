@@ -142,7 +142,7 @@ test.each([
 ])(
   'after %i saved crashes, a fault with %j in an approach leaves the alarm %s',
   (dockCrashes, more, code) => {
-    const robot = new RobotActor({ batteryPercent: 30 }, 1, undefined, 0, { dockCrashes }).admit();
+    const robot = new RobotActor({ batteryPercent: 30 }, { notes: { dockCrashes } }).admit();
     robot
       .body({ place: 'approaching' })
       .body({ fault: 'a', ...more })
@@ -171,13 +171,13 @@ test('the level of a replaced program says nothing about the charge', () => {
 });
 
 test('dock-crashed outlasts a restart, and ends with a docking', () => {
-  const robot = new RobotActor({ batteryPercent: 30 }, 1, undefined, 0, { dockCrashes: 3 }).admit();
+  const robot = new RobotActor({ batteryPercent: 30 }, { notes: { dockCrashes: 3 } }).admit();
   expect(robot.body({ place: 'approaching' }).role.describe().alarmCode).toBe('dock-crashed');
   expect(robot.body({ place: 'docked' }).role.describe().alarm).toBeNull();
 });
 
 test('a new program ends the pause after a crashed docking, but not its alarm', () => {
-  const robot = new RobotActor({ batteryPercent: 30 }, 1, undefined, 0, { dockCrashes: 2 }).admit();
+  const robot = new RobotActor({ batteryPercent: 30 }, { notes: { dockCrashes: 2 } }).admit();
   robot
     .body({ place: 'approaching' })
     .stay(5000)

@@ -7,15 +7,7 @@ import { RobotActor } from './stage.ts';
 const MINUTE_MS = 60_000;
 
 function start(report: Partial<BodyReport>, learned?: Learned, offDock?: 'onboard'): RobotActor {
-  return new RobotActor(
-    { charging: false, ...report },
-    1,
-    undefined,
-    3000,
-    undefined,
-    learned,
-    offDock,
-  );
+  return new RobotActor({ charging: false, ...report }, { settleMs: 3000, learned, offDock });
 }
 
 const plugged = (batteryPercent: number) =>
@@ -61,8 +53,7 @@ describe('a robot on a cable', () => {
   });
 
   test('does not retry a missed docking', () => {
-    const robot = start({ batteryPercent: 21 }).admit().body({ place: 'approaching' });
-    robot.take();
+    const robot = start({ batteryPercent: 21 }).admit().body({ place: 'approaching' }).forget();
     expect(commands(robot.body({ place: 'away', charging: true }).wait(5000))).toEqual(['stop']);
   });
 
@@ -136,7 +127,7 @@ describe('a robot on a cable', () => {
   });
 
   test.each([8, 21, 61])('gets only stop after a restart at %i percent', (batteryPercent) => {
-    const { learned } = plugged(61).outputs.findLast((output) => output.do === 'remember')!;
+    const { learned } = plugged(61).all('remember').at(-1)!;
     const robot = start({ batteryPercent, charging: true }, learned).wait(MINUTE_MS);
     expect([commands(robot), isOnCable(robot)]).toEqual([['stop'], true]);
   });

@@ -13,7 +13,7 @@ const JOB = { needPercent: 85 };
 
 /** Obeys the robot until it is `ready`, or without a job until it leaves. Gives up after an hour. */
 function charge(pointMs: number, hasFlag: boolean, job: Partial<BodyReport>) {
-  const robot = new AnsweredRobot({ batteryPercent: FROM, ...job }, 1, undefined, SETTLE_MS);
+  const robot = new AnsweredRobot({ batteryPercent: FROM, ...job }, { settleMs: SETTLE_MS });
   robot.wait(TICK_MS).admit();
   const waits = new Set<string>();
   let [percent, waitedMs, isDone] = [FROM, 0, false];

@@ -3,16 +3,16 @@
 import { expect, test } from 'vitest';
 import { SETTLE_MS } from '../../../src/roles/charging/levels.ts';
 import { ALARM, BLOCKING } from './alarms.ts';
-import { RobotActor, UNDOCK_MS } from './stage.ts';
+import { LEAVE, RobotActor, UNDOCK_MS } from './stage.ts';
 
 /** A robot that was told to leave its pad just now, and has started to move. */
 function leavingRobot(pads = 1) {
-  const robot = new RobotActor({ batteryPercent: 30 }, pads, undefined, SETTLE_MS)
+  const robot = new RobotActor({ batteryPercent: 30 }, { pads, settleMs: SETTLE_MS })
     .wait(100)
     .admit();
-  robot.body({ place: 'approaching' }).body({ place: 'docked' }).wait(100).renew(180_000).wait(100);
+  robot.move('approaching', 'docked').wait(100).renew(180_000).wait(100);
   robot.command('release');
-  expect(robot.take(/^body/).at(-1)).toBe('body {"do":"leave"}');
+  expect(robot.take(/^body/).at(-1)).toBe(LEAVE);
   return robot.body({ place: 'leaving' });
 }
 

@@ -1,7 +1,9 @@
 /** The reply of a hub to `hold` and `drain`, which waits for a robot to confirm the recall. */
+
 import { describe, expect, it } from 'vitest';
 import type { GuardName, Message } from '../../../src/protocol/index.ts';
 import { PadController } from '../../../src/roles/pad/pad.ts';
+import * as msg from '../protocol/messages.ts';
 import { settled } from '../protocol/stage.ts';
 import { config, RoleActor } from './stage.ts';
 
@@ -45,7 +47,7 @@ describe.each(['hold', 'drain'] as const)('the reply to %s', (verb) => {
     expect(hub.take(REPLIES)).toEqual([
       expect.stringMatching(/^reply 7 p1 is out of service, but/),
     ]);
-    hub.hear(0, { kind: 'request', pad: 0, n: 1, urgency: 0, epoch: 1 });
+    hub.hear(0, msg.request(1));
     expect(hub.take(/^> refuse/)).toEqual([expect.stringContaining('reason=held')]);
   });
 

@@ -1,11 +1,13 @@
 /** The command `charge` powers a pad without a lease, to wake a robot whose battery is empty. */
+
 import { expect, it } from 'vitest';
+import * as msg from '../protocol/messages.ts';
 import { fence, LAN } from '../protocol/stage.ts';
 import { padActor } from './stage.ts';
 
 const command = (verb: 'charge' | 'release' | 'hold') =>
   ({ type: 'command', verb, ticket: 1 }) as const;
-const ENTER = { kind: 'enter', pad: 0, fence: fence(5, 10), attempt: 1, released: null } as const;
+const ENTER = msg.enter(fence(5, 10));
 const ready = (contact = true, fault: string | null = null) =>
   padActor(contact, fault).wait(10_000);
 
@@ -23,7 +25,7 @@ it.each([
   ['is empty', () => ready(false)],
 ])('a pad that %s refuses to wake a robot', (_, prepare) => {
   const pad = prepare().step(command('charge'));
-  const error = pad.outputs.findLast((output) => output.do === 'reply')?.error;
+  const error = pad.all('reply').at(-1)?.error;
   expect(error).toBeTypeOf('string');
   expect(error).toMatchSnapshot();
   expect(pad.take(/^power on/)).toEqual([]);

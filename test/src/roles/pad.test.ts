@@ -1,24 +1,18 @@
 /** A pad controller: power only under a live lease and on contact, an alarm for strangers. */
+
 import { describe, expect, it } from 'vitest';
 import { type Enter, type Message, quarantineMs } from '../../../src/protocol/index.ts';
+import * as msg from '../protocol/messages.ts';
 import { fence, LAN } from '../protocol/stage.ts';
 import { ALARM, OCCUPIED_WITHOUT_LEASE } from './alarms.ts';
 import { padActor } from './stage.ts';
 
-const enter = (counter: number, attempt = 1): Enter => ({
-  kind: 'enter',
-  pad: 0,
-  fence: fence(5, counter),
-  attempt,
-  released: null,
-});
+const enter = (counter: number, attempt = 1): Enter => msg.enter(fence(5, counter), attempt);
 const SHOWN = /^(power|\* alarm|\* admit|\* refuse|\* release)/;
 
 /** Past its quarantine. */
 function ready(contact: boolean | null) {
-  const pad = padActor(contact).wait(quarantineMs(LAN.leaseMs, LAN.drift));
-  pad.outputs = [];
-  return pad;
+  return padActor(contact).wait(quarantineMs(LAN.leaseMs, LAN.drift)).forget();
 }
 
 const contact = (
@@ -34,6 +28,8 @@ const contact = (
 const on = (atMs: number): string => `power on until ${atMs + LAN.leaseMs}`;
 
 describe('power', () => {
+  const powered = () => ready(false).hear(0, enter(10)).step(contact(true)).forget();
+
   it('is on only while there is both contact and a lease', () => {
     const pad = ready(false).hear(0, enter(10));
     expect(pad.take(SHOWN)).toEqual(['* admit pad=0 fence=(5,10) robot=0']);
@@ -43,7 +39,7 @@ describe('power', () => {
     expect(pad.step(contact(false)).take(SHOWN)).toEqual(['power off']);
     pad.wait(300);
     expect(pad.step(contact(true)).take(SHOWN)).toEqual([on(admittedAtMs)]);
-    pad.hear(0, { kind: 'exit', pad: 0, fence: fence(5, 10) });
+    pad.hear(0, msg.exit(fence(5, 10)));
     expect(pad.take(SHOWN)).toEqual([
       '* release pad=0 fence=(5,10) robot=0 reason=released',
       'power off',
@@ -52,8 +48,7 @@ describe('power', () => {
   });
 
   it('goes off when the lease expires, without any message', () => {
-    const pad = ready(false).hear(0, enter(10)).step(contact(true));
-    pad.outputs = [];
+    const pad = powered();
     expect(pad.wait(LAN.leaseMs - 1).take(SHOWN)).toEqual([]);
     expect(pad.wait(1).take(SHOWN)).toEqual([
       '* release pad=0 fence=(5,10) robot=0 reason=lease-over',
@@ -63,8 +58,7 @@ describe('power', () => {
   });
 
   it('stays on across renewals, each of which updates the expiry', () => {
-    const pad = ready(false).hear(0, enter(10)).step(contact(true));
-    pad.outputs = [];
+    const pad = powered();
     for (let attempt = 2; attempt < 9; attempt += 1) {
       pad.wait(1500).hear(0, enter(10, attempt));
       expect(pad.take(SHOWN)).toEqual([on(pad.now)]);
@@ -73,8 +67,7 @@ describe('power', () => {
   });
 
   it('is not granted again by inputs that leave the lease unchanged', () => {
-    const pad = ready(false).hear(0, enter(10)).step(contact(true));
-    pad.outputs = [];
+    const pad = powered();
     pad
       .wait(100)
       .step(contact(true))
@@ -84,16 +77,9 @@ describe('power', () => {
   });
 
   it("goes off before the next robot's ADMIT is sent", () => {
-    const pad = ready(false).hear(0, enter(10)).step(contact(true));
-    pad.outputs = [];
+    const pad = powered();
     pad.step(contact(false)).step(contact(true));
-    pad.hear(1, {
-      kind: 'enter',
-      pad: 0,
-      fence: fence(5, 12),
-      attempt: 1,
-      released: fence(5, 10),
-    });
+    pad.hear(1, msg.enter(fence(5, 12), 1, { released: fence(5, 10) }));
     const lines = pad.take(/^(power|> admit|\* refuse)/);
     expect(lines.slice(0, 3)).toEqual(['power off', on(pad.now), 'power off']);
     expect(lines.slice(3)).toEqual([expect.stringMatching(/refuse.*reason=contact/)]);
@@ -105,16 +91,14 @@ describe('power', () => {
   });
 
   it('stays off while the pad has a fault, which is reported once', () => {
-    const pad = ready(false).hear(0, enter(10)).step(contact(true));
-    pad.outputs = [];
+    const pad = powered();
     pad.step(contact(true, 'relay stuck')).step(contact(true, 'relay stuck'));
     expect(pad.take(SHOWN)).toEqual(['power off', '* alarm reason=relay stuck']);
     expect(pad.step(contact(true)).take(SHOWN)).toEqual([on(pad.now)]);
   });
 
   it('stays off after a stop, despite further renewals', () => {
-    const pad = ready(false).hear(0, enter(10)).step(contact(true));
-    pad.outputs = [];
+    const pad = powered();
     pad.step({ type: 'stop', reason: 'SIGTERM', now: false });
     expect(pad.take(/^(power|finished)/)).toEqual(['power off', 'finished']);
     pad.hear(0, enter(10, 2)).step(contact(true)).hear(0, enter(11));
@@ -127,8 +111,7 @@ describe('power', () => {
 
 describe('a pad with a fault', () => {
   it('admits no robot until the fault is fixed', () => {
-    const pad = ready(false).step(contact(false, 'the relay is welded'));
-    pad.outputs = [];
+    const pad = ready(false).step(contact(false, 'the relay is welded')).forget();
     expect(pad.hear(0, enter(10)).take(SHOWN)).toEqual([
       '* refuse pad=0 fence=(5,10) robot=0 reason=fault',
     ]);
@@ -275,7 +258,7 @@ describe('something on the contacts without a lease', () => {
   it('is not inferred from a current reading once the power is off', () => {
     const pad = ready(null).hear(0, enter(10));
     pad.step({ type: 'pad-body', report: { ...contact(true).report, byPower: true } });
-    pad.hear(0, { kind: 'exit', pad: 0, fence: fence(5, 10) });
+    pad.hear(0, msg.exit(fence(5, 10)));
     expect(pad.take(/alarm/)).toEqual([]);
   });
 
@@ -321,7 +304,7 @@ describe('a command', () => {
 
   it('to release gives power to the next robot', () => {
     const pad = ready(null).hear(0, enter(10)).step(release);
-    pad.hear(0, { kind: 'exit', pad: 0, fence: fence(5, 10) }).take();
+    pad.hear(0, msg.exit(fence(5, 10))).take();
     pad.hear(1, { ...enter(2), fence: fence(6, 2) } as Message);
     expect(pad.take(/power/)).toEqual([expect.stringContaining('power on until')]);
   });

@@ -1,9 +1,11 @@
 /** A robot starts with what its previous incarnation has stored. */
+
 import { expect, test } from 'vitest';
 import { DockStateTracker } from '../../../hardware/program/dock-state-tracker.ts';
 import type { notesOf } from '../../../src/protocol/index.ts';
 import type { BodyReport } from '../../../src/roles/body.ts';
 import { Robot } from '../../../src/roles/robot/robot.ts';
+import * as msg from '../protocol/messages.ts';
 import { fence, LAN, rosterOf, settled } from '../protocol/stage.ts';
 import { AWAY, RoleActor } from './stage.ts';
 
@@ -20,7 +22,12 @@ const charge = {
   isCommanded: false,
   batteryPercent: 80,
 };
-const LEAVE = /^body .*leave/;
+const admit = (attempt: number) => ({
+  ...msg.admit(ENTRY.fence, attempt),
+  isDocked: true as const,
+  leaseMs: 180_000,
+});
+const LEAVING = /^body .*leave/;
 
 function start(
   notes: ReturnType<typeof notesOf>,
@@ -41,19 +48,11 @@ test('a charge continues once a slow program reports, and only with a new attemp
     .wait(8000)
     .step({ type: 'body', report: DOCKED })
     .wait(4000);
-  const admit = {
-    ...ENTRY,
-    kind: 'admit',
-    attempt: 7,
-    isDocked: true,
-    robot: 0,
-    leaseMs: 180_000,
-  } as const;
-  robot.hear(3, admit).hear(3, { ...admit, attempt: 1 });
+  robot.hear(3, admit(7)).hear(3, admit(1));
   expect(robot.role.describe().phase).toBe('parked');
-  robot.hear(3, { ...admit, attempt: 8 });
+  robot.hear(3, admit(8));
   expect(robot.role.describe().phase).toBe('charging');
-  expect(robot.take(LEAVE)).toEqual([]);
+  expect(robot.take(LEAVING)).toEqual([]);
 });
 
 test.each([
@@ -64,14 +63,7 @@ test.each([
     .wait(8000)
     .step({ type: 'body', report: DOCKED })
     .wait(4000)
-    .hear(3, {
-      ...ENTRY,
-      kind: 'admit',
-      isDocked: true,
-      robot: 0,
-      leaseMs: 180_000,
-      attempt: 8,
-    });
+    .hear(3, admit(8));
   const stays = robot.outputs.flatMap((output) =>
     output.do === 'event' && output.event.event === 'enter' ? [output.event.stayMs] : [],
   );
@@ -80,25 +72,25 @@ test.each([
 
 test('a robot leaves if its pad does not answer within the docked lease', () => {
   const robot = start({ charge }, DOCKED);
-  expect(robot.wait(179_000).take(LEAVE)).toEqual([]);
-  expect(robot.wait(1100).take(LEAVE)).toHaveLength(1);
+  expect(robot.wait(179_000).take(LEAVING)).toEqual([]);
+  expect(robot.wait(1100).take(LEAVING)).toHaveLength(1);
 });
 
 test('a robot leaves if its program reports only after the lease', () => {
   const robot = start({ charge }, STARTING).wait(181_000).step({ type: 'body', report: DOCKED });
-  expect(robot.take(LEAVE)).toHaveLength(1);
+  expect(robot.take(LEAVING)).toHaveLength(1);
 });
 
 test('a held robot stays when its program starts late', () => {
   const robot = start({ held: true }, STARTING).step({ type: 'body', report: DOCKED });
-  expect(robot.wait(60_000).take(LEAVE)).toEqual([]);
+  expect(robot.wait(60_000).take(LEAVING)).toEqual([]);
   expect(robot.role.describe().alarmCode).toBe('held-on-pad');
 });
 
 test('a hold and a charge are void after an earlier release has run', () => {
   const robot = start({ held: true, charge }, DOCKED, 3);
   expect(robot.role.describe().held).toBe(false);
-  expect(robot.take(LEAVE)).toHaveLength(1);
+  expect(robot.take(LEAVING)).toHaveLength(1);
 });
 
 test('a program that restarts with a kept charge is away only after a command to leave', () => {
@@ -114,7 +106,7 @@ test.each([
   ['its lease ended while it was stopped', { leaveAtMs: 900 }],
   ['the machine has rebooted', { stoppedAtMs: 5000 }],
 ])('a robot leaves immediately if %s', (_, times) => {
-  expect(start({ charge: { ...charge, ...times } }, DOCKED).take(LEAVE)).toHaveLength(1);
+  expect(start({ charge: { ...charge, ...times } }, DOCKED).take(LEAVING)).toHaveLength(1);
 });
 
 test('a robot that gives up a continued charge releases the pad once it is clear', () => {
@@ -126,13 +118,7 @@ test('a robot that gives up a continued charge releases the pad once it is clear
 
 test('a robot requests again after an interrupted charge on a pad that it no longer fits', () => {
   const robot = start({ charge }, DOCKED, 4, [1]).wait(4000);
-  robot.hear(3, {
-    ...ENTRY,
-    kind: 'admit',
-    robot: 0,
-    leaseMs: 180_000,
-    attempt: 8,
-  });
+  robot.hear(3, msg.admit(ENTRY.fence, 8, { leaseMs: 180_000 }));
   while (robot.role.describe().phase === 'charging' && robot.now < 200_000) robot.wait(50);
   robot.step({ type: 'body', report: { ...AWAY, place: 'leaving' } });
   robot.step({ type: 'body', report: AWAY }).wait(1000);

@@ -1,9 +1,10 @@
 /** A robot whose battery, gauge or pad is not as it should be: it parks, calls, leaves, and tells once what is wrong. */
+
 import { describe, expect, it } from 'vitest';
 import type { BodyReport } from '../../../src/roles/body.ts';
 import { SETTLE_MS } from '../../../src/roles/charging/levels.ts';
 import { ALARM, NO_CHARGE, NO_GAIN, NO_MAJORITY } from './alarms.ts';
-import { AnsweredRobot, RobotActor } from './stage.ts';
+import { AnsweredRobot, APPROACH, LEAVE, RobotActor, STOP, WAIT, WORK } from './stage.ts';
 
 const MINUTE_MS = 60_000;
 const SHOWN_OR_ASKED = /^(> request|phase|body|\* alarm)/;
@@ -27,33 +28,31 @@ function dock(robot: RobotActor, report: Partial<BodyReport> = {}): RobotActor {
 
 describe('a battery below the critical level', () => {
   it('makes a waiting robot raise one alarm and send an urgent request', () => {
-    const robot = new RobotActor({ batteryPercent: 30 });
-    robot.take();
+    const robot = new RobotActor({ batteryPercent: 30 }).forget();
     robot.body({ batteryPercent: 11 }).body({ batteryPercent: 10 }).body({ batteryPercent: 8 });
     const { alarm } = robot.role.describe();
     expect(alarm).toMatchInlineSnapshot(`"battery at 10 %: r1 has parked and is waiting for p1"`);
     expect(robot.take(/alarm|> request|body/)).toEqual([
-      'body {"do":"stop"}',
+      STOP,
       ALARM + alarm,
-      'body {"do":"wait","pad":0,"ahead":0}',
+      WAIT,
       expect.stringContaining('urgency=3'),
     ]);
   });
 
   it('makes a robot on hold park and raise an alarm, without requesting a pad', () => {
-    const robot = new RobotActor({ batteryPercent: 12 }).command('hold');
-    robot.take();
+    const robot = new RobotActor({ batteryPercent: 12 }).command('hold').forget();
     robot.body({ batteryPercent: 10 }).body({ batteryPercent: 9 }).wait(5000);
     const { alarm } = robot.role.describe();
     expect(alarm).toMatchInlineSnapshot(`"battery at 10 %: r1 has parked and needs help"`);
     expect(robot.take(/alarm|request|body|phase/)).toEqual([
       'phase parked 10',
-      'body {"do":"stop"}',
+      STOP,
       ALARM + alarm,
     ]);
     expect(robot.command('resume').take(/phase|> request|body|alarm/)).toEqual([
       'phase requesting 9',
-      'body {"do":"wait","pad":0,"ahead":0}',
+      WAIT,
       expect.stringContaining('urgency=3'),
     ]);
   });
@@ -76,7 +75,7 @@ describe('a battery below the critical level', () => {
     ['a missing reading', null, false],
     ['a new battery', 31, true],
   ])('after %s (%s), the robot works again: %s', (_, batteryPercent, works) => {
-    const robot = new RobotActor({ batteryPercent: 11 }, 1, undefined, SETTLE_MS).command('hold');
+    const robot = new RobotActor({ batteryPercent: 11 }, { settleMs: SETTLE_MS }).command('hold');
     robot.wait(MINUTE_MS).body({ batteryPercent: 10 }).body({ batteryPercent }).wait(MINUTE_MS);
     expect(robot.role.describe().phase).toBe(works ? 'working' : 'parked');
     const codes = robot.role.describe().alarms?.map(({ code }) => code) ?? [];
@@ -87,13 +86,13 @@ describe('a battery below the critical level', () => {
     const robot = dock(new RobotActor({ batteryPercent: 8 }));
     expect(takeOwn(robot, SHOWN)).toEqual([
       'phase requesting 8',
-      'body {"do":"leave"}',
-      'body {"do":"wait","pad":0,"ahead":0}',
-      'body {"do":"stop"}',
+      LEAVE,
+      WAIT,
+      STOP,
       expect.stringMatching(/^\* alarm .*\b8 %.*\bp1\b/),
-      'body {"do":"wait","pad":0,"ahead":0}',
+      WAIT,
       'phase approaching 8',
-      'body {"do":"approach","pad":0}',
+      APPROACH,
       'phase charging 8',
     ]);
     robot.body({ batteryPercent: 13 });
@@ -101,8 +100,7 @@ describe('a battery below the critical level', () => {
   });
 
   it('does not move a robot that was commanded to stop', () => {
-    const robot = new RobotActor({ batteryPercent: 5 }).command('hold');
-    robot.take();
+    const robot = new RobotActor({ batteryPercent: 5 }).command('hold').forget();
     robot.step({ type: 'stop', reason: 'SIGTERM', now: false });
     expect(robot.take()).toEqual(['finished']);
   });
@@ -110,17 +108,12 @@ describe('a battery below the critical level', () => {
 
 describe('a gauge that is lost', () => {
   it('at work: the robot parks, reports it once, and requests no pad', () => {
-    const robot = new RobotActor();
-    robot.take();
+    const robot = new RobotActor().forget();
     robot
       .body(LOST)
       .body(LOST)
       .wait(10 * MINUTE_MS);
-    expect(takeOwn(robot, SHOWN_OR_ASKED)).toEqual([
-      LOST_ALARM,
-      'phase parked null',
-      'body {"do":"stop"}',
-    ]);
+    expect(takeOwn(robot, SHOWN_OR_ASKED)).toEqual([LOST_ALARM, 'phase parked null', STOP]);
     expect(robot.role.describe()).toMatchObject({
       phase: 'parked',
       battery: null,
@@ -132,17 +125,16 @@ describe('a gauge that is lost', () => {
     expect(new RobotActor(LOST).take(/phase|body|alarm|request/)).toEqual([
       LOST_ALARM,
       'phase parked null',
-      'body {"do":"leave"}',
-      'body {"do":"stop"}',
+      LEAVE,
+      STOP,
     ]);
   });
 
   it('while it waits: the robot stops, and keeps its request', () => {
-    const robot = new RobotActor({ batteryPercent: 30 });
-    robot.take();
+    const robot = new RobotActor({ batteryPercent: 30 }).forget();
     robot.body(LOST);
-    expect(robot.take(/phase|body/)).toEqual(['body {"do":"stop"}']);
-    expect(robot.admit().take(/^body/)).toEqual(['body {"do":"approach","pad":0}']);
+    expect(robot.take(/phase|body/)).toEqual([STOP]);
+    expect(robot.admit().take(/^body/)).toEqual([APPROACH]);
   });
 
   it('on its way to the pad: the robot docks, charges for half an hour, and then parks', () => {
@@ -154,13 +146,13 @@ describe('a gauge that is lost', () => {
       .stay(30 * MINUTE_MS);
     expect(robot.take(/phase|body/)).toEqual(['phase charging null']);
     robot.stay(MINUTE_MS);
-    expect(robot.take(/^body/)[0]).toBe('body {"do":"leave"}');
-    robot.body({ place: 'leaving' }).body({ place: 'away' });
-    expect(robot.take(/^body/).at(-1)).toBe('body {"do":"stop"}');
+    expect(robot.take(/^body/)[0]).toBe(LEAVE);
+    robot.move('leaving', 'away');
+    expect(robot.take(/^body/).at(-1)).toBe(STOP);
   });
 
   it('on the pad: the robot stays until the current stops', () => {
-    const robot = new AnsweredRobot({ batteryPercent: 30 }, 1, undefined, SETTLE_MS);
+    const robot = new AnsweredRobot({ batteryPercent: 30 }, { settleMs: SETTLE_MS });
     dock(robot.wait(2 * SETTLE_MS), { charging: true })
       .stay(2 * SETTLE_MS)
       .take();
@@ -168,13 +160,13 @@ describe('a gauge that is lost', () => {
     robot.body({ charging: false }).stay(MINUTE_MS - 1000);
     expect(robot.take(/^body/)).toEqual([]);
     robot.stay(1000);
-    expect(robot.take(/^body/)).toEqual(['body {"do":"leave"}']);
+    expect(robot.take(/^body/)).toEqual([LEAVE]);
   });
 
   it.each([true, null])(
     'on the pad: the time of a pause does not count (charging: %s)',
     (charging) => {
-      const robot = new AnsweredRobot({ batteryPercent: 30 }, 1, undefined, SETTLE_MS);
+      const robot = new AnsweredRobot({ batteryPercent: 30 }, { settleMs: SETTLE_MS });
       dock(robot.wait(2 * SETTLE_MS), { charging })
         .stay(2 * SETTLE_MS)
         .take();
@@ -182,19 +174,18 @@ describe('a gauge that is lost', () => {
       robot.body({ paused: true, charging: charging && false }).stay(5 * MINUTE_MS);
       robot.body({ paused: false, charging }).stay(24 * MINUTE_MS);
       expect(robot.take(/^body/)).toEqual([]);
-      expect(robot.stay(3 * MINUTE_MS).take(/^body/)[0]).toBe('body {"do":"leave"}');
+      expect(robot.stay(3 * MINUTE_MS).take(/^body/)[0]).toBe(LEAVE);
     },
   );
 
   it('and then recovers: the robot resumes, and requests a pad if necessary', () => {
-    const robot = new RobotActor().body(LOST);
-    robot.take();
+    const robot = new RobotActor().body(LOST).forget();
     robot.body({ batteryPercent: 60, alarm: null });
-    expect(robot.take()).toEqual(['phase working 60', 'body {"do":"work"}']);
+    expect(robot.take()).toEqual(['phase working 60', WORK]);
     expect(robot.role.describe()).toMatchObject({ alarm: null });
     robot.body(LOST).take();
     robot.body({ batteryPercent: 20, alarm: null });
-    expect(robot.take()).toEqual(['phase requesting 20', 'body {"do":"wait","pad":0,"ahead":0}']);
+    expect(robot.take()).toEqual(['phase requesting 20', WAIT]);
   });
 
   it('prevents an operator from sending the robot to a pad', () => {
@@ -213,19 +204,14 @@ describe('a gauge that is lost', () => {
 
 describe('a pad that gives no charge', () => {
   it('is left within a minute if a sensor detects that, and retried later', () => {
-    const robot = dock(new RobotActor({ batteryPercent: 30 }), { charging: false });
-    robot.take();
+    const robot = dock(new RobotActor({ batteryPercent: 30 }), { charging: false }).forget();
     robot.stay(MINUTE_MS - 10);
     expect(takeOwn(robot, SHOWN)).toEqual([]);
     robot.stay(20);
-    expect(takeOwn(robot, SHOWN)).toEqual([
-      ALARM + NO_CHARGE,
-      'phase leaving 30',
-      'body {"do":"leave"}',
-    ]);
+    expect(takeOwn(robot, SHOWN)).toEqual([ALARM + NO_CHARGE, 'phase leaving 30', LEAVE]);
     const leftAtMs = robot.now;
     robot.body({ place: 'leaving', charging: null }).body({ place: 'away' });
-    expect(robot.take(/phase|body/)).toEqual(['phase working 30', 'body {"do":"work"}']);
+    expect(robot.take(/phase|body/)).toEqual(['phase working 30', WORK]);
     expect(robot.role.describe()).toMatchObject({ alarm: NO_CHARGE });
     robot.wait(leftAtMs + MINUTE_MS - 30 - robot.now);
     expect(robot.take(/request/)).toEqual([]);
@@ -254,8 +240,7 @@ describe('a pad that gives no charge', () => {
   });
 
   it('is left after 20 minutes by a new robot that has only its gauge', () => {
-    const robot = dock(new RobotActor({ batteryPercent: 31 }));
-    robot.take();
+    const robot = dock(new RobotActor({ batteryPercent: 31 })).forget();
     robot.stay(20 * MINUTE_MS - 10);
     expect(takeOwn(robot, /^(phase|\* alarm)/)).toEqual([]);
     robot.stay(20);

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Enter, Roster } from '../../../src/protocol/index.ts';
 import { Robot } from '../../../src/roles/robot/robot.ts';
+import * as msg from '../protocol/messages.ts';
 import { fence, LAN, rosterOf, settled } from '../protocol/stage.ts';
 import { AWAY, RoleActor, UNDOCK_MS } from './stage.ts';
 
@@ -34,18 +35,10 @@ function approach(corridor: 'renews' | 'falls silent'): string[] {
   };
   const admit = ({ pad, fence: asked, attempt }: Enter) => {
     for (const acceptor of pad === PAD ? [CONTROLLER] : [1, 2])
-      robot.hear(acceptor, {
-        kind: 'admit',
-        pad,
-        robot: 0,
-        fence: asked,
-        attempt,
-        leaseMs: LAN.leaseMs,
-      });
+      robot.hear(acceptor, msg.admit(asked, attempt, { pad }));
   };
   for (const pad of [PAD, CORRIDOR]) {
-    const token = { fence: fence(5, 10), released: null, lastServed: [0, 0, 0], queue: [] };
-    robot.hear(1, { kind: 'token', pad, to: 0, toBoot: 1, ...token });
+    robot.hear(1, msg.token(fence(5, 10), { pad }));
     answer([pad]);
   }
   answer([]);

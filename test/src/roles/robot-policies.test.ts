@@ -1,16 +1,15 @@
 /** What a robot does under the policies of `charging`, and how it waits for two pads at once. */
+
 import { describe, expect, it } from 'vitest';
 import type { QueueEntry, TokenPass, Urgency } from '../../../src/protocol/index.ts';
-import { fence, LAN } from '../protocol/stage.ts';
+import * as msg from '../protocol/messages.ts';
+import { fence } from '../protocol/stage.ts';
 import { RobotActor } from './stage.ts';
 
 /** r2 gives the token of a pad to r3. */
 function pass(pad: number, counter: number, queue: readonly number[]): TokenPass {
   const entry = (robot: number): QueueEntry => ({ robot, life: 1, urgency: 0, overtaken: 0 });
-  return {
-    ...{ kind: 'token', pad, to: 2, toBoot: 1, fence: fence(5, counter) },
-    ...{ released: null, lastServed: [0, 0, 0], queue: queue.map(entry) },
-  };
+  return msg.token(fence(5, counter), { pad, to: 2, queue: queue.map(entry) });
 }
 
 const requests = (robot: RobotActor): string[] =>
@@ -18,7 +17,7 @@ const requests = (robot: RobotActor): string[] =>
 
 describe('a robot that waits', () => {
   const waits = (policy?: 'fifo' | 'urgency') =>
-    new RobotActor({ batteryPercent: 34 }, 1, policy).hear(1, pass(0, 20, [0]));
+    new RobotActor({ batteryPercent: 34 }, { policy }).hear(1, pass(0, 20, [0]));
   const levels = (robot: RobotActor): string[] =>
     [25, 17, 9].flatMap((batteryPercent) => requests(robot.body({ batteryPercent })));
 
@@ -37,16 +36,12 @@ describe('a robot that waits', () => {
 });
 
 describe('a robot on the pad', () => {
-  const asks = (n: number, urgency: Urgency = 0) => ({
-    ...({ kind: 'request', pad: 0, epoch: 5, n } as const),
-    urgency,
-  });
+  const asks = (n: number, urgency: Urgency = 0) => msg.request(5, n, { urgency });
   const charging = (policy?: 'urgency'): RobotActor => {
-    const robot = new RobotActor({ batteryPercent: 30 }, 1, policy).admit();
-    robot.body({ place: 'approaching' }).body({ place: 'docked' });
+    const robot = new RobotActor({ batteryPercent: 30 }, { policy }).admit();
+    robot.move('approaching', 'docked');
     robot.hear(1, asks(1)).hear(2, asks(1));
-    robot.take();
-    return robot;
+    return robot.forget();
   };
 
   it('leaves slightly early while two robots wait, if its policy is predictive', () => {
@@ -66,15 +61,15 @@ describe('a robot on the pad', () => {
 describe('a robot that would be served sooner at another pad', () => {
   /** It waits for p1, where r3 is on its way and r2 comes next; p2 is free. */
   const waiting = (): RobotActor => {
-    const robot = new RobotActor({ batteryPercent: 35 }, 2);
+    const robot = new RobotActor({ batteryPercent: 35 }, { pads: 2 });
     expect(requests(robot)).toEqual(['pad=0urgency=0']);
-    robot.hear(2, { kind: 'enter', pad: 0, fence: fence(5, 21), attempt: 1, released: null });
+    robot.hear(2, msg.enter(fence(5, 21)));
     return robot;
   };
 
   it('asks there as well after 5 points, and keeps its place in the first queue', () => {
     const robot = waiting().hear(1, pass(0, 30, [1, 0]));
-    robot.hear(2, { kind: 'enter', pad: 0, fence: fence(5, 31), attempt: 1, released: null });
+    robot.hear(2, msg.enter(fence(5, 31)));
     expect(requests(robot)).toEqual([]);
     expect(requests(robot.body({ batteryPercent: 30 }))).toEqual(['pad=1urgency=0']);
     expect(robot.role.describe()).toMatchObject({
@@ -86,7 +81,7 @@ describe('a robot that would be served sooner at another pad', () => {
 
   const second = (): RobotActor => {
     const robot = waiting().hear(1, pass(0, 30, [1, 0]));
-    robot.hear(2, { kind: 'enter', pad: 0, fence: fence(5, 31), attempt: 1, released: null });
+    robot.hear(2, msg.enter(fence(5, 31)));
     robot.body({ batteryPercent: 30 }).take();
     return robot;
   };
@@ -94,10 +89,7 @@ describe('a robot that would be served sooner at another pad', () => {
   const comes = (robot: RobotActor, pad: number, queue: readonly number[]): RobotActor =>
     robot.hear(2, { ...pass(pad, 40, queue), to: 0 });
   const admitted = (robot: RobotActor, pad: number): RobotActor =>
-    robot.hear(3 + pad, {
-      ...({ kind: 'admit', pad, robot: 0, fence: fence(5, 41), attempt: 1 } as const),
-      leaseMs: LAN.leaseMs,
-    });
+    robot.hear(3 + pad, msg.admit(fence(5, 41), 1, { pad }));
 
   it.each([0, 1])('goes where its turn comes first, and passes the other token on (p%s)', (pad) => {
     const robot = admitted(comes(second(), pad, []), pad);
@@ -133,10 +125,10 @@ describe('a robot that would be served sooner at another pad', () => {
 });
 
 it('a robot moves to another pad if its own does not answer', () => {
-  const robot = new RobotActor({ batteryPercent: 35 }, 2).offerToken(fence(5, 10));
+  const robot = new RobotActor({ batteryPercent: 35 }, { pads: 2 }).offerToken(fence(5, 10));
   const awaited = Array.from({ length: 120 }, () => {
     // A free p2 would attract the robot anyway.
-    robot.hear(2, { kind: 'request', pad: 1, epoch: 5, n: 1, urgency: 0 });
+    robot.hear(2, msg.request(5, 1, { pad: 1 }));
     return robot.wait(1000).role.describe().waiting;
   });
   expect(awaited).toContainEqual(expect.objectContaining({ pad: 'p2' }));

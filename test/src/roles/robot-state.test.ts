@@ -47,7 +47,7 @@ function randomLife(seed: number): string[] {
   const mechanic = new RandomStream(seed, 'mechanic');
   const notes = seed < 300 ? undefined : random.pick([{ held: true }, { charge: KEPT }] as const);
   const report = { ...(notes && { place: 'docked' as const }), ...random.pick(REPORTS) };
-  const robot = new RobotActor(report, 1 + (seed % 2), undefined, 0, notes);
+  const robot = new RobotActor(report, { pads: 1 + (seed % 2), notes });
   for (let step = 1; step <= (notes ? 10 : 150); step += 1) {
     if (seed % 4 === 0 && navigation.happens(0.2)) robot.body(navigation.pick(NAVIGATION));
     const held = { pad: 0, fence: fence(5, 10 * step) };

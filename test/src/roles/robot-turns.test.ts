@@ -8,34 +8,26 @@ import {
   type Urgency,
 } from '../../../src/protocol/index.ts';
 import type { Assembly } from '../../../src/roles/robot/assembly.ts';
+import * as msg from '../protocol/messages.ts';
 import { fence, LAN } from '../protocol/stage.ts';
 import { ALARM, CANNOT_DOCK } from './alarms.ts';
-import { RobotActor } from './stage.ts';
+import { APPROACH, LEAVE, RobotActor, STOP, WORK } from './stage.ts';
 
 const MINUTE_MS = 60_000;
 
 /** r2 gives the token on. */
 function pass(to: number, counter: number): TokenPass {
-  return {
-    kind: 'token',
-    pad: 0,
-    to,
-    toBoot: 1,
-    fence: fence(5, counter),
-    released: null,
-    lastServed: [0, 0, 0],
-    queue: [],
-  };
+  return msg.token(fence(5, counter), { to });
 }
 
-const asks = (urgency: Urgency) => ({ kind: 'request' as const, pad: 0, epoch: 5, n: 1, urgency });
+const asks = (urgency: Urgency) => msg.request(5, 1, { urgency });
 
 /** r2 takes the pad, and r3 waits for it. */
 function occupy(robot: RobotActor): void {
   robot.hear(1, asks(0));
-  robot.hear(1, { kind: 'enter', pad: 0, fence: fence(5, 100), attempt: 1, released: null });
+  robot.hear(1, msg.enter(fence(5, 100)));
   const leaseMs = 60 * MINUTE_MS;
-  robot.hear(3, { kind: 'admit', pad: 0, robot: 1, fence: fence(5, 100), attempt: 1, leaseMs });
+  robot.hear(3, msg.admit(fence(5, 100), 1, { robot: 1, leaseMs }));
   robot.hear(2, asks(0));
 }
 
@@ -53,15 +45,14 @@ function visit(robot: RobotActor): RobotActor {
   robot.stay(MINUTE_MS).body({ place: 'docked' });
   for (let percent = 36; percent <= 90; percent += 1)
     robot.stay(MINUTE_MS / 2).body({ batteryPercent: percent });
-  return robot.body({ place: 'leaving' }).body({ place: 'away' });
+  return robot.move('leaving', 'away');
 }
 
 /** Has worked from 80 % to 35 %, a percent a minute, charged once, and is at work again with 90 %. */
 function experienced(): RobotActor {
   const robot = visit(spend(new RobotActor(), 80, 35, 1));
   expect(robot.role.describe()).toMatchObject({ phase: 'working', battery: 90 });
-  robot.take();
-  return robot;
+  return robot.forget();
 }
 
 describe('a robot that knows its consumption', () => {
@@ -75,7 +66,7 @@ describe('a robot that knows its consumption', () => {
     const robot = experienced();
     // Half an hour each; it never rested long enough to know that this draws less.
     occupy(robot);
-    robot.take();
+    robot.forget();
     spend(robot, 89, 63, 1);
     expect(robot.take(/phase|> request|body/)).toEqual([]);
     spend(robot, 62, 36, 1);
@@ -94,18 +85,11 @@ describe('a robot that knows its consumption', () => {
     spend(robot, 59, 50, 1);
     expect(robot.take(/phase/)).toEqual([expect.stringMatching(/^phase requesting/)]);
     // r3 has the pad next, for half an hour, and then it is this robot's turn.
-    robot.hear(1, { kind: 'exit', pad: 0, fence: fence(5, 100) });
+    robot.hear(1, msg.exit(fence(5, 100)));
     const served = requestNumber(1, 1);
     robot.hear(1, { ...pass(2, 101), lastServed: [0, served, served] });
-    robot.hear(2, { kind: 'enter', pad: 0, fence: fence(5, 101), attempt: 1, released: null });
-    robot.hear(3, {
-      kind: 'admit',
-      pad: 0,
-      robot: 2,
-      fence: fence(5, 101),
-      attempt: 1,
-      leaseMs: 30 * MINUTE_MS,
-    });
+    robot.hear(2, msg.enter(fence(5, 101)));
+    robot.hear(3, msg.admit(fence(5, 101), 1, { robot: 2, leaseMs: 30 * MINUTE_MS }));
     robot.body({ reachMs: { 0: 10 * MINUTE_MS } });
     robot.wait(5 * MINUTE_MS);
     expect(robot.take(/^body/)).toEqual([]);
@@ -119,10 +103,7 @@ describe('a robot that knows its consumption', () => {
     spend(robot, 59, 50, 1);
     expect(robot.take(/phase/)).toEqual([expect.stringMatching(/^phase requesting/)]);
     robot.hear(1, pass(0, 102)).renew();
-    expect(robot.take(/^(phase|body)/)).toEqual([
-      'phase approaching 50',
-      'body {"do":"approach","pad":0}',
-    ]);
+    expect(robot.take(/^(phase|body)/)).toEqual(['phase approaching 50', APPROACH]);
   });
 });
 
@@ -132,8 +113,8 @@ describe('a robot on the pad while another waits', () => {
     robot.body({ batteryPercent: 62 });
     expect(robot.take(/^(phase|body)/)).toEqual([]);
     robot.body({ batteryPercent: 63 });
-    expect(robot.take()).toEqual(['phase leaving 63', 'body {"do":"leave"}']);
-    robot.body({ place: 'leaving' }).body({ place: 'away' });
+    expect(robot.take()).toEqual(['phase leaving 63', LEAVE]);
+    robot.move('leaving', 'away');
     expect(robot.take(/> token|phase/)).toEqual([
       'phase working 63',
       expect.stringMatching(/> token .*to=1/),
@@ -143,7 +124,7 @@ describe('a robot on the pad while another waits', () => {
   it('leaves as soon as it hears that the other is about to run empty', () => {
     const robot = RobotActor.charging().body({ batteryPercent: 80 });
     expect(robot.hear(1, asks(2)).take()).toEqual([]);
-    expect(robot.hear(2, asks(3)).take()).toEqual(['phase leaving 80', 'body {"do":"leave"}']);
+    expect(robot.hear(2, asks(3)).take()).toEqual(['phase leaving 80', LEAVE]);
   });
 
   it('does not yield to a robot that has already been served', () => {
@@ -157,15 +138,14 @@ describe('a robot on the pad while another waits', () => {
 describe('a turn in which the robot cannot dock', () => {
   /** Misses the contacts in all approaches of a turn. */
   function miss(robot: RobotActor): RobotActor {
-    for (let time = 0; time < 3; time += 1)
-      robot.body({ place: 'approaching' }).body({ place: 'away' });
+    for (let time = 0; time < 3; time += 1) robot.move('approaching', 'away');
     return robot;
   }
 
   it('is yielded to the waiting robots, and requested again behind them', () => {
     const robot = new RobotActor({ batteryPercent: 30 }).admit();
-    robot.hear(1, { kind: 'request', pad: 0, epoch: 5, n: 1, urgency: 0 });
-    robot.take();
+    robot.hear(1, msg.request(5));
+    robot.forget();
     miss(robot);
     expect(robot.take(/> (token|exit|request)/)).toEqual([
       expect.stringMatching(/> token .*to=1 .*released=\(5,11\)/),
@@ -188,10 +168,10 @@ describe('a turn in which the robot cannot dock', () => {
     expect(robot.role.describe()).toMatchObject({
       alarm: CANNOT_DOCK,
     });
-    robot.body({ place: 'approaching' }).body({ place: 'docked' });
+    robot.move('approaching', 'docked');
     expect(robot.role.describe()).toMatchObject({ phase: 'charging', alarm: null });
     // From there it is counted anew.
-    robot.body({ batteryPercent: 90 }).body({ place: 'leaving' }).body({ place: 'away' });
+    robot.body({ batteryPercent: 90 }).move('leaving', 'away');
     robot.body({ batteryPercent: 30 }).renew();
     for (let turn = 1; turn <= 2; turn += 1) miss(robot).renew();
     expect(robot.take()).not.toContain(ALARM + CANNOT_DOCK);
@@ -200,19 +180,11 @@ describe('a turn in which the robot cannot dock', () => {
 });
 
 describe('a pad that is broken', () => {
-  const refusal = (pad: number, robot: number): Refuse => ({
-    kind: 'refuse',
-    pad,
-    robot,
-    fence: fence(5, 20),
-    attempt: 1,
-    reason: 'fault',
-    highest: fence(5, 10),
-    waitMs: 1000,
-  });
+  const refusal = (pad: number, robot: number): Refuse =>
+    msg.refuse('fault', fence(5, 20), fence(5, 10), { pad, robot, waitMs: 1000 });
   /** Two pads: p1 and p2 are members 3 and 4. */
   const waiting = () => {
-    const robot = new RobotActor({ batteryPercent: 30 }, 2);
+    const robot = new RobotActor({ batteryPercent: 30 }, { pads: 2 });
     expect(robot.take(/> request/)).toEqual([expect.stringContaining('pad=0')]);
     return robot;
   };
@@ -244,22 +216,21 @@ describe('a pad that is broken', () => {
 
   it('is avoided, and retried after a delay or when it admits a robot', () => {
     const asked = (robot: RobotActor) => {
-      robot.take();
+      robot.forget();
       return robot.body({ batteryPercent: 30 }).take(/> request/)[0];
     };
-    const broken = () => new RobotActor({}, 2).hear(3, refusal(0, 1));
+    const broken = () => new RobotActor({}, { pads: 2 }).hear(3, refusal(0, 1));
     expect(asked(broken())).toContain('pad=1');
     expect(asked(broken().wait(60 * LAN.beatMs - 1))).toContain('pad=1');
     expect(asked(broken().wait(60 * LAN.beatMs))).toContain('pad=0');
-    const admit = { kind: 'admit' as const, pad: 0, robot: 1, fence: fence(5, 21), attempt: 1 };
-    const repaired = broken().hear(3, { ...admit, leaseMs: LAN.leaseMs });
-    repaired.hear(1, { kind: 'exit', pad: 0, fence: fence(5, 21) });
+    const repaired = broken().hear(3, msg.admit(fence(5, 21), 1, { robot: 1 }));
+    repaired.hear(1, msg.exit(fence(5, 21)));
     expect(asked(repaired)).toContain('pad=0');
   });
 
   it('is requested for a top-up by the lowest battery first, once it may work again', () => {
     const [lower, higher] = [40, 79].map((batteryPercent) => {
-      const robot = new RobotActor({ batteryPercent, activity: 'idle' }, 1, undefined, 3000);
+      const robot = new RobotActor({ batteryPercent, activity: 'idle' }, { settleMs: 3000 });
       robot.hear(3, refusal(0, 1));
       while (robot.role.describe().phase === 'working' && robot.now < MINUTE_MS)
         robot.wait(100).step({ type: 'tick' });
@@ -269,8 +240,7 @@ describe('a pad that is broken', () => {
   });
 
   it('makes a robot switch pads even after a charge command', () => {
-    const robot = new RobotActor({}, 2).command('charge');
-    robot.take();
+    const robot = new RobotActor({}, { pads: 2 }).command('charge').forget();
     expect(robot.hear(3, refusal(0, 1)).take(/> request/)).toEqual([
       expect.stringContaining('pad=1'),
     ]);
@@ -279,35 +249,30 @@ describe('a pad that is broken', () => {
 
 describe('a fault', () => {
   it('is reported once for each reason', () => {
-    const robot = new RobotActor();
-    robot.take();
+    const robot = new RobotActor().forget();
     robot.body({ fault: 'the board does not answer' }).body({ fault: 'the board does not answer' });
     expect(robot.take()).toEqual([
       '* alarm reason=the board does not answer',
       'phase fault 80',
-      'body {"do":"stop"}',
+      STOP,
     ]);
     expect(robot.role.describe()).toMatchObject({
       fault: 'the board does not answer',
       alarm: null,
     });
     robot.body({ fault: 'the left motor draws too much' });
-    expect(robot.take()).toEqual([
-      '* alarm reason=the left motor draws too much',
-      'body {"do":"stop"}',
-    ]);
+    expect(robot.take()).toEqual(['* alarm reason=the left motor draws too much', STOP]);
     robot.body({ fault: null }).take();
     expect(robot.body({ fault: 'the board does not answer' }).take(/alarm/)).toHaveLength(1);
   });
 
   it('that is latched is cleared by `resume`', () => {
-    const robot = new RobotActor().body({ fault: 'lifted off the pad' });
-    robot.take();
+    const robot = new RobotActor().body({ fault: 'lifted off the pad' }).forget();
     expect(robot.command('resume').take()).toEqual([
       'body {"do":"stop","resume":true}',
       'reply 1 ok',
     ]);
-    expect(robot.body({ fault: null }).take()).toEqual(['phase working 80', 'body {"do":"work"}']);
+    expect(robot.body({ fault: null }).take()).toEqual(['phase working 80', WORK]);
   });
 
   it('at startup blocks requests, and delays undocking until the robot can drive', () => {
@@ -317,15 +282,11 @@ describe('a fault', () => {
       batteryPercent: 20,
       fault: 'no board',
     });
-    expect(robot.take()).toEqual([
-      '* alarm reason=no board',
-      'phase fault 20',
-      'body {"do":"stop"}',
-    ]);
+    expect(robot.take()).toEqual(['* alarm reason=no board', 'phase fault 20', STOP]);
     expect(robot.wait(LAN.leaseMs).take(/request|leave/)).toEqual([]);
     robot.body({ fault: null });
-    expect(robot.take()).toEqual(['phase leaving 20', 'body {"do":"leave"}']);
-    robot.body({ place: 'leaving' }).body({ place: 'away' });
+    expect(robot.take()).toEqual(['phase leaving 20', LEAVE]);
+    robot.move('leaving', 'away');
     expect(robot.take(/hello|phase/)).toEqual([
       expect.stringContaining('offPad=true'),
       'phase working 20',
@@ -334,8 +295,11 @@ describe('a fault', () => {
   });
 
   it('at startup is followed by an off-pad HELLO if the robot turns out to be away', () => {
-    const robot = new RobotActor({ place: 'docked', batteryPercent: 80, fault: 'no board' });
-    robot.take();
+    const robot = new RobotActor({
+      place: 'docked',
+      batteryPercent: 80,
+      fault: 'no board',
+    }).forget();
     robot.body({ place: 'away', fault: null });
     expect(robot.take(/hello|phase/)).toEqual([
       'phase working 80',
@@ -358,14 +322,14 @@ it("the state shows the hardware's charging flag and alarm", () => {
 
 describe('a robot that a person has put on its pad', () => {
   it('stays if that also ends its fault', () => {
-    const robot = new RobotActor({ batteryPercent: 25 }, 1, undefined, 3000).wait(4000).admit();
+    const robot = new RobotActor({ batteryPercent: 25 }, { settleMs: 3000 }).wait(4000).admit();
     robot.body({ place: 'approaching' }).body({ place: 'leaving', fault: 'it pauses' }).take();
     robot.body({ place: 'docked', fault: null });
     expect(robot.take(/phase|leave/)).toEqual(['phase charging 25']);
   });
 
   it('waits out its old lease if it names that pad a moment later', () => {
-    const robot = new RobotActor({ batteryPercent: 70 }, 2).command('charge').admit();
+    const robot = new RobotActor({ batteryPercent: 70 }, { pads: 2 }).command('charge').admit();
     robot.body({ place: 'approaching' }).body({ place: 'leaving', fault: 'it pauses' });
     expect(robot.take(/approach"/)).toHaveLength(1);
     robot.body({ place: 'docked', fault: null }).wait(200).body({ pad: 0 });
@@ -374,7 +338,7 @@ describe('a robot that a person has put on its pad', () => {
 
   describe('a late statement that it was moved', () => {
     function reaction(robot: RobotActor, ageMs: number | null): string[] {
-      robot.take();
+      robot.forget();
       const stay = { boot: 9, fence: fence(9, 9), sequence: 1 };
       robot.hear(3, { kind: 'moved', id: 7, robot: 0, left: 0, ...stay, ageMs });
       return robot.take(/whereabouts|moved/).map((line) => /answer=\w+|moved/.exec(line)![0]);
@@ -410,16 +374,14 @@ describe('a robot that a person has put on its pad', () => {
     const robot = new RobotActor({ place: 'docked', batteryPercent: 25 });
     expect(robot.wait(3000).take(/leave/)).toEqual([]);
     const none = fence(0, 0);
-    const refusal = { pad: 0, robot: 0, fence: none, attempt: 0, highest: none, waitMs: 9000 };
-    robot.hear(3, { kind: 'refuse', reason: 'held', ...refusal });
-    expect(robot.wait(2500).take(/"leave"/)).toEqual(['body {"do":"leave"}']);
+    robot.hear(3, msg.refuse('held', none, none, { attempt: 0, waitMs: 9000 }));
+    expect(robot.wait(2500).take(/"leave"/)).toEqual([LEAVE]);
   });
 });
 
 it('pauses before its next turn, although its program fails to dock immediately', () => {
-  const robot = new RobotActor({ batteryPercent: 25 }, 1, undefined, 3000).wait(5000).admit();
-  for (let attempt = 0; attempt < 3; attempt += 1)
-    robot.body({ place: 'approaching' }).body({ place: 'away' });
+  const robot = new RobotActor({ batteryPercent: 25 }, { settleMs: 3000 }).wait(5000).admit();
+  for (let attempt = 0; attempt < 3; attempt += 1) robot.move('approaching', 'away');
   expect(robot.wait(2900).role.describe().phase).toBe('working');
   expect(robot.wait(200).role.describe().phase).toBe('requesting');
 });

@@ -1,8 +1,10 @@
 /** A robot over a scripted body: asks at 35 %, leaves at 90 %, is critical at 10 %. */
+
 import { describe, expect, it } from 'vitest';
 import { beliefMs } from '../../../src/protocol/index.ts';
+import * as msg from '../protocol/messages.ts';
 import { LAN } from '../protocol/stage.ts';
-import { RobotActor, UNDOCK_MS } from './stage.ts';
+import { APPROACH, LEAVE, RobotActor, STOP, UNDOCK_MS, WAIT, WORK } from './stage.ts';
 
 const BELIEF = beliefMs(LAN.leaseMs, LAN.drift);
 
@@ -10,11 +12,11 @@ describe('a turn on the pad', () => {
   it('starts and ends with the robot working', () => {
     const robot = new RobotActor();
     robot.body({ batteryPercent: 36 }).body({ batteryPercent: 35 });
-    robot.hear(1, { kind: 'hold', pad: 0, fence: { epoch: 5, counter: 9 }, asking: [0] });
+    robot.hear(1, msg.hold({ epoch: 5, counter: 9 }, [0]));
     robot.admit();
-    robot.body({ place: 'approaching' }).body({ place: 'docked' });
+    robot.move('approaching', 'docked');
     robot.body({ batteryPercent: 89 }).body({ batteryPercent: 90 });
-    robot.body({ place: 'leaving' }).body({ place: 'away' });
+    robot.move('leaving', 'away');
     expect(robot.take()).toMatchInlineSnapshot(`
       [
         "phase requesting 35",
@@ -57,8 +59,7 @@ describe('a turn on the pad', () => {
   });
 
   it('is requested once more when the battery becomes critical', () => {
-    const robot = new RobotActor({ batteryPercent: 30 });
-    robot.take();
+    const robot = new RobotActor({ batteryPercent: 30 }).forget();
     robot.body({ batteryPercent: 15 }).body({ batteryPercent: 10 }).body({ batteryPercent: 9 });
     expect(robot.take(/> request/)).toEqual([expect.stringContaining('urgency=3')]);
   });
@@ -70,10 +71,8 @@ describe('a turn on the pad', () => {
 
 describe('a missed docking', () => {
   it('is retried twice, and then the turn is given up', () => {
-    const robot = new RobotActor({ batteryPercent: 30 }).admit();
-    robot.take();
-    for (let time = 0; time < 3; time += 1)
-      robot.body({ place: 'approaching' }).body({ place: 'away' });
+    const robot = new RobotActor({ batteryPercent: 30 }).admit().forget();
+    for (let time = 0; time < 3; time += 1) robot.move('approaching', 'away');
     const lines = robot.take();
     expect(lines.filter((said) => said.includes('approach"'))).toHaveLength(2);
     expect(lines).toContain('phase leaving 30');
@@ -89,10 +88,7 @@ describe('a missed docking', () => {
 
   it('is also retried if the robot is pushed off the pad', () => {
     const robot = RobotActor.charging();
-    expect(robot.body({ place: 'away' }).take()).toEqual([
-      'phase approaching 30',
-      'body {"do":"approach","pad":0}',
-    ]);
+    expect(robot.body({ place: 'away' }).take()).toEqual(['phase approaching 30', APPROACH]);
   });
 });
 
@@ -101,7 +97,7 @@ describe('a lease that is not renewed', () => {
     const robot = RobotActor.charging();
     robot.wait(BELIEF - UNDOCK_MS - LAN.slotMs - 1);
     expect(robot.take()).toEqual([]);
-    expect(robot.wait(1).take()).toEqual(['phase leaving 30', 'body {"do":"leave"}']);
+    expect(robot.wait(1).take()).toEqual(['phase leaving 30', LEAVE]);
     robot
       .body({ place: 'leaving' })
       .wait(UNDOCK_MS - 10)
@@ -114,7 +110,7 @@ describe('a lease that is not renewed', () => {
     const robot = RobotActor.charging({ leaveMs });
     robot.wait(BELIEF - leaveMs - LAN.slotMs - 1);
     expect(robot.take()).toEqual([]);
-    expect(robot.wait(1).take()).toEqual(['phase leaving 30', 'body {"do":"leave"}']);
+    expect(robot.wait(1).take()).toEqual(['phase leaving 30', LEAVE]);
   });
 
   it('expires with the robot on the pad, which keeps leaving and releases nothing', () => {
@@ -122,14 +118,14 @@ describe('a lease that is not renewed', () => {
     robot.wait(BELIEF + 100);
     expect(robot.take(/phase|body|\* exit/)).toEqual([
       'phase leaving 30',
-      'body {"do":"leave"}',
+      LEAVE,
       '* exit pad=0 fence=(5,11) reason=lease-over',
     ]);
     expect(robot.body({ place: 'away' }).take()).toEqual([
       'phase working 30',
-      'body {"do":"work"}',
+      WORK,
       'phase requesting 30',
-      'body {"do":"wait","pad":0,"ahead":0}',
+      WAIT,
     ]);
   });
 
@@ -137,7 +133,7 @@ describe('a lease that is not renewed', () => {
     const robot = RobotActor.charging();
     robot.now += 60_000;
     robot.body({ batteryPercent: 60 });
-    expect(robot.take()).toEqual(['phase leaving 30', 'body {"do":"leave"}']);
+    expect(robot.take()).toEqual(['phase leaving 30', LEAVE]);
   });
 
   it('keeps the robot on the pad if a renewal does arrive in time', () => {
@@ -153,14 +149,13 @@ describe('a lease that is not renewed', () => {
 describe('a hardware report that predates the approach', () => {
   /** The host is slow: what it hears now was said before it told the body to drive. */
   function misled(): RobotActor {
-    const robot = new RobotActor({ batteryPercent: 30 }).admit();
-    robot.take();
+    const robot = new RobotActor({ batteryPercent: 30 }).admit().forget();
     return robot.command('hold').command('release');
   }
 
   it('does not release the pad that the robot is about to reach', () => {
     const robot = misled();
-    expect(robot.take(/^body|exit/)).toEqual(['body {"do":"leave"}']);
+    expect(robot.take(/^body|exit/)).toEqual([LEAVE]);
     for (const place of ['approaching', 'docked', 'leaving'] as const) robot.body({ place });
     expect(robot.take(/^body|exit/)).toEqual([]);
     expect(robot.body({ place: 'away' }).take(/^body|\* exit/)).toEqual([
@@ -170,8 +165,7 @@ describe('a hardware report that predates the approach', () => {
   });
 
   it('is accepted once the robot must have left in any case', () => {
-    const robot = misled();
-    robot.take();
+    const robot = misled().forget();
     expect(robot.wait(LAN.leaseMs).take(/^(body|phase)/)).toEqual([
       'phase working 30',
       'body {"do":"work","held":true}',
@@ -179,9 +173,11 @@ describe('a hardware report that predates the approach', () => {
   });
 
   it('does not release the pad after a fault either', () => {
-    const robot = new RobotActor({ batteryPercent: 30 }).admit().body({ fault: 'no answer' });
-    robot.take();
-    expect(robot.body({ fault: null }).take(/^body|exit/)).toEqual(['body {"do":"leave"}']);
+    const robot = new RobotActor({ batteryPercent: 30 })
+      .admit()
+      .body({ fault: 'no answer' })
+      .forget();
+    expect(robot.body({ fault: null }).take(/^body|exit/)).toEqual([LEAVE]);
     robot.body({ place: 'leaving' });
     expect(robot.body({ place: 'away' }).take(/\* exit/)).toHaveLength(1);
   });
@@ -196,27 +192,26 @@ describe('a hardware report that predates the approach', () => {
 
 describe('a fault', () => {
   it('stops the motors, and gives up the turn if the robot is away from the pad', () => {
-    const robot = new RobotActor({ batteryPercent: 30 }).admit();
-    robot.take();
+    const robot = new RobotActor({ batteryPercent: 30 }).admit().forget();
     robot.body({ place: 'approaching' }).body({ place: 'away', fault: 'wheel' });
     expect(robot.take(/phase|body|exit/)).toEqual([
       'phase fault 30',
-      'body {"do":"stop"}',
+      STOP,
       '* exit pad=0 fence=(5,11) reason=fault',
       '> exit pad=0 fence=(5,11)',
     ]);
     robot.body({ fault: null });
-    expect(robot.take().slice(0, 2)).toEqual(['phase working 30', 'body {"do":"work"}']);
+    expect(robot.take().slice(0, 2)).toEqual(['phase working 30', WORK]);
   });
 
   it('on the pad keeps the lease as long as possible, because the robot blocks it', () => {
     const robot = RobotActor.charging();
     robot.body({ fault: 'wheel' });
-    expect(robot.take(/phase|body|exit/)).toEqual(['phase fault 30', 'body {"do":"stop"}']);
+    expect(robot.take(/phase|body|exit/)).toEqual(['phase fault 30', STOP]);
     robot.wait(LAN.leaseMs / 3);
     expect(robot.take(/> enter/)).toHaveLength(1);
     robot.body({ fault: null });
-    expect(robot.take()).toEqual(['phase charging 30', 'body {"do":"stop"}']);
+    expect(robot.take()).toEqual(['phase charging 30', STOP]);
   });
 
   it('removes a waiting robot from the queue', () => {
@@ -230,11 +225,7 @@ describe('a fault', () => {
 describe('a command', () => {
   it('charge requests a pad above the threshold, but is refused with a full battery', () => {
     const robot = new RobotActor().command('charge', 7);
-    expect(robot.take()).toEqual([
-      'reply 7 ok',
-      'phase requesting 80',
-      'body {"do":"wait","pad":0,"ahead":0}',
-    ]);
+    expect(robot.take()).toEqual(['reply 7 ok', 'phase requesting 80', WAIT]);
     expect(
       new RobotActor({ batteryPercent: 95 }).command('charge').take(/reply/),
     ).toMatchInlineSnapshot(`
@@ -267,7 +258,7 @@ describe('a command', () => {
   it('release makes the robot leave the pad, and is refused elsewhere', () => {
     expect(RobotActor.charging().command('release').take()).toEqual([
       'phase leaving 30',
-      'body {"do":"leave"}',
+      LEAVE,
       'reply 1 ok',
     ]);
     expect(new RobotActor().command('release').take()).toMatchInlineSnapshot(`
@@ -292,7 +283,7 @@ describe('a command', () => {
     const before = new RobotActor({ batteryPercent: 30 }).command('charge');
     const after = new RobotActor().command('charge').body({ batteryPercent: 30 });
     for (const robot of [before, after]) {
-      robot.take();
+      robot.forget();
       expect(robot.command('cancel', 2).take(/phase|reply/)).toEqual([
         'reply 2 the battery needs this charge, so the request cannot be canceled',
       ]);
@@ -301,8 +292,7 @@ describe('a command', () => {
   });
 
   it('hold withdraws a request, and blocks new ones until resume', () => {
-    const robot = new RobotActor({ batteryPercent: 30 });
-    robot.take();
+    const robot = new RobotActor({ batteryPercent: 30 }).forget();
     expect(robot.command('hold').take(/phase|reply/)).toEqual(['reply 1 ok', 'phase working 30']);
     robot.body({ batteryPercent: 5 }).wait(10_000);
     expect(robot.take(/phase|> request/)).toEqual(['phase parked 5']);
@@ -321,20 +311,18 @@ describe('a stop', () => {
   const stop = { type: 'stop' as const, reason: 'SIGTERM', now: false };
 
   it('completes immediately away from the pad', () => {
-    const robot = new RobotActor();
-    robot.take();
+    const robot = new RobotActor().forget();
     expect(robot.step(stop).take(/finished|stop/)).toEqual(['* stop reason=SIGTERM', 'finished']);
   });
 
   it('withdraws the request of a waiting robot', () => {
-    const robot = new RobotActor({ batteryPercent: 30 });
-    robot.take();
+    const robot = new RobotActor({ batteryPercent: 30 }).forget();
     expect(robot.step(stop).take(/finished|stop/)).toEqual(['* stop reason=SIGTERM', 'finished']);
   });
 
   it('on the pad completes after the robot has left and released it', () => {
     const robot = RobotActor.charging();
-    expect(robot.step(stop).take()).toEqual(['phase leaving 30', 'body {"do":"leave"}']);
+    expect(robot.step(stop).take()).toEqual(['phase leaving 30', LEAVE]);
     expect(robot.body({ place: 'leaving' }).take()).toEqual([]);
     expect(robot.body({ place: 'away' }).take(/exit|finished|stop/)).toEqual([
       '* exit pad=0 fence=(5,11) reason=shutdown',
@@ -375,9 +363,9 @@ describe('a stop', () => {
 describe('a restart on the pad', () => {
   it('makes the robot leave without a lease, and then announce that it is off', () => {
     const robot = new RobotActor({ place: 'docked', batteryPercent: 30, isPlaceRemembered: true });
-    expect(robot.take()).toEqual(['phase leaving 30', 'body {"do":"leave"}']);
+    expect(robot.take()).toEqual(['phase leaving 30', LEAVE]);
     robot.wait(100);
-    robot.take();
+    robot.forget();
     robot.body({ place: 'leaving' });
     expect(robot.take(/hello/)).toEqual([]);
     robot.body({ place: 'away' });

@@ -1,15 +1,24 @@
 /** A role on a stage: its body is a script, its peers are what the test says they are. */
-import type { Enter, Fence, Message, notesOf, Output } from '../../../src/protocol/index.ts';
+
+import type { Enter, Fence, notesOf, Output } from '../../../src/protocol/index.ts';
 import type { BodyReport } from '../../../src/roles/body.ts';
 import type { PolicyName } from '../../../src/roles/charging/policy.ts';
 import type { Verb } from '../../../src/roles/member/orders.ts';
 import { PadController } from '../../../src/roles/pad/pad.ts';
 import { Robot } from '../../../src/roles/robot/robot.ts';
 import type { Role, RoleInput, RoleOutput } from '../../../src/roles/role.ts';
-import { fence, LAN, line, rosterOf, settled } from '../protocol/stage.ts';
+import * as msg from '../protocol/messages.ts';
+import { fence, LAN, line, rosterOf, Stepper, settled } from '../protocol/stage.ts';
 
 /** Scripts set the battery in jumps, so every reading counts at once. supervision.test.ts has the default. */
 const CHARGING = { requestBelow: 35, chargeTo: 90, criticalBelow: 10, settleMs: 0 };
+/** How `take` shows the commands to the body. */
+export const LEAVE = 'body {"do":"leave"}';
+export const STOP = 'body {"do":"stop"}';
+export const WORK = 'body {"do":"work"}';
+export const WAIT = 'body {"do":"wait","pad":0,"ahead":0}';
+export const APPROACH = 'body {"do":"approach","pad":0}';
+
 export const UNDOCK_MS = 200;
 
 export const AWAY: BodyReport = {
@@ -45,71 +54,58 @@ function show(output: RoleOutput): string {
       // alarms.test.ts checks the codes.
       if (output.do === 'event' && output.event.event === 'alarm')
         return `* alarm reason=${output.event.reason}`;
-      return line(output as Output) ?? '';
+      return line(output as Output);
   }
 }
 
-export class RoleActor<R extends Role> {
-  now = 1000;
-  outputs: RoleOutput[] = [];
+export class RoleActor<R extends Role> extends Stepper<RoleInput, RoleOutput> {
   readonly role: R;
 
   constructor(role: R, offPad: boolean) {
+    super();
     this.role = role;
     this.step({ type: 'start', offPad, reason: 'start' });
   }
 
+  nextDeadlineMs(): number | null {
+    return this.role.nextDeadlineMs();
+  }
+
   step(input: RoleInput): this {
-    for (const output of this.role.step(input, this.now)) {
-      if (output.do === 'assertion-failed') throw new Error(`assertion: ${output.assumption}`);
-      this.outputs.push(output);
-    }
-    return this;
-  }
-
-  hear(from: number, message: Message, boot = 1): this {
-    return this.step({ type: 'message', from, boot, sequence: 1, message, proven: true });
-  }
-
-  wait(forMs: number): this {
-    const endMs = this.now + forMs;
-    for (let turns = 0; turns < 2000; turns += 1) {
-      const nextMs = this.role.nextDeadlineMs();
-      if (nextMs === null || nextMs > endMs) break;
-      this.now = Math.max(this.now, nextMs);
-      this.step({ type: 'tick' });
-    }
-    this.now = endMs;
+    for (const output of this.role.step(input, this.now)) this.record(output);
     return this;
   }
 
   take(pattern = /^(body|power|phase|reply|finished|\* alarm)/): string[] {
-    const lines = this.outputs.map(show).filter((shown) => pattern.test(shown));
-    this.outputs = [];
-    return lines;
+    return this.outputs
+      .splice(0)
+      .map(show)
+      .filter((shown) => pattern.test(shown));
   }
+}
+
+interface RobotOptions {
+  readonly pads?: number;
+  readonly policy?: PolicyName | undefined;
+  readonly settleMs?: number;
+  readonly offDock?: 'onboard' | undefined;
+  readonly notes?: ReturnType<typeof notesOf> | undefined;
+  readonly learned?: ConstructorParameters<typeof Robot>[5];
 }
 
 export class RobotActor extends RoleActor<Robot> {
   report: BodyReport;
   private lastEnter: Enter | null = null;
 
-  constructor(
-    report: Partial<BodyReport> = {},
-    pads = 1,
-    policy?: PolicyName,
-    settleMs = 0,
-    notes?: ReturnType<typeof notesOf>,
-    learned?: ConstructorParameters<typeof Robot>[5],
-    offDock?: 'onboard',
-  ) {
+  constructor(report: Partial<BodyReport> = {}, options: RobotOptions = {}) {
+    const { pads = 1, notes, learned, offDock, ...charging } = options;
     const full = { ...AWAY, ...report };
     const durable = settled(rosterOf({ pads }));
     const robot = new Robot(
       config(0, pads),
       { ...durable, ...(notes && { notes: { ...notes, savedInBoot: durable.boot } }) },
       42,
-      { ...CHARGING, policy, settleMs, ...(offDock && { offDock }) },
+      { ...CHARGING, ...charging, ...(offDock && { offDock }) },
       full,
       learned,
     );
@@ -130,6 +126,12 @@ export class RobotActor extends RoleActor<Robot> {
     return this.step({ type: 'body', report: this.report });
   }
 
+  /** Reports these places one after another. */
+  move(...places: BodyReport['place'][]): this {
+    for (const place of places) this.body({ place });
+    return this;
+  }
+
   command(verb: Verb, ticket = 1): this {
     return this.step({ type: 'command', verb, ticket });
   }
@@ -140,16 +142,7 @@ export class RobotActor extends RoleActor<Robot> {
   }
 
   offerToken(at: Fence): this {
-    return this.hear(1, {
-      kind: 'token',
-      pad: 0,
-      to: 0,
-      toBoot: 1,
-      fence: at,
-      released: null,
-      lastServed: [0, 0, 0],
-      queue: [],
-    });
+    return this.hear(1, msg.token(at));
   }
 
   renewIfAsked(): this {
@@ -160,8 +153,7 @@ export class RobotActor extends RoleActor<Robot> {
   renew(leaseMs = LAN.leaseMs): this {
     if (!this.lastEnter) throw new Error('no ENTER');
     const { attempt, fence: asked } = this.lastEnter;
-    const admit = { kind: 'admit' as const, pad: 0, robot: 0, fence: asked, attempt };
-    return this.hear(3, { ...admit, leaseMs });
+    return this.hear(3, msg.admit(asked, attempt, { leaseMs }));
   }
 
   /** Renews its lease for so long, as the pad would. */
@@ -177,7 +169,7 @@ export class RobotActor extends RoleActor<Robot> {
   /** On the pad and charging, with what it said so far taken. */
   static charging(report: Partial<BodyReport> = {}): RobotActor {
     const robot = new RobotActor({ batteryPercent: 30, ...report }).admit();
-    robot.body({ place: 'approaching' }).body({ place: 'docked' });
+    robot.move('approaching', 'docked');
     robot.take();
     return robot;
   }

@@ -1,20 +1,16 @@
 /** A person takes a pad that robots guard: the leader does it, and the robot that is on the pad goes. */
+
 import { describe, expect, it } from 'vitest';
 import type { Member } from '../../../src/protocol/index.ts';
 import { whyNotTakePad } from '../../../src/roles/member/orders.ts';
+import * as msg from '../protocol/messages.ts';
 import { Actor, fence, type StageOptions } from '../protocol/stage.ts';
-import { RobotActor } from './stage.ts';
+import { LEAVE, RobotActor } from './stage.ts';
 
 /** r2, where r1 is on p1 as far as it heard. */
 function member(options: StageOptions = {}): Member {
   const actor = Actor.ready(1, { guard: 'robots', ...options });
-  return actor.hear(0, {
-    kind: 'enter',
-    pad: 0,
-    fence: fence(5, 2),
-    attempt: 1,
-    released: null,
-  }).member;
+  return actor.hear(0, msg.enter(fence(5, 2))).member;
 }
 
 function led(member: Member, by: number): Member {
@@ -60,17 +56,8 @@ it('a robot cannot force the release of a pad with a controller', () => {
 
 it('a robot whose lease is revoked undocks, and requests again', () => {
   const robot = RobotActor.charging();
-  robot.hear(3, {
-    kind: 'refuse',
-    pad: 0,
-    robot: 0,
-    fence: fence(5, 11),
-    attempt: 0,
-    reason: 'released',
-    highest: fence(6, 0),
-    waitMs: 0,
-  });
-  expect(robot.take()).toEqual(['phase leaving 30', 'body {"do":"leave"}']);
+  robot.hear(3, msg.refuse('released', fence(5, 11), fence(6, 0), { attempt: 0 }));
+  expect(robot.take()).toEqual(['phase leaving 30', LEAVE]);
   robot.wait(100).body({ place: 'away' });
   expect(robot.take(/exit|phase/)).toEqual([
     'phase working 30',

@@ -1,169 +1,29 @@
 /** The loop around a role: what may leave when, and in which order inputs are taken. */
+
 import { describe, expect, it } from 'vitest';
-import { type Durable, freshDurable, type Message } from '../../../src/protocol/index.ts';
-import type { Role, RoleInput, RoleOutput } from '../../../src/roles/role.ts';
-import { Driver, MAX_STEPS_PER_INPUT } from '../../../src/runtime/driver.ts';
-import type { TraceEvent } from '../../../src/runtime/trace.ts';
-import { Link } from '../../../src/wire/link.ts';
-import { STATUS } from '../../support/states.ts';
-import { codec, ROSTER } from '../wire/swarm.ts';
-
-const ours = codec();
-const claim = (epoch: number): Message => ({ kind: 'claim', epoch });
-
-function send(
-  epoch: number,
-  how: { durable?: boolean; air?: boolean; self?: boolean } = {},
-): RoleOutput {
-  const { durable = false, air = true, self = false } = how;
-  return { do: 'send', message: claim(epoch), durable, air, self };
-}
-
-function persist(boot: number, epoch = 0): RoleOutput {
-  const durable: Durable = { ...freshDurable(5), boot, epoch };
-  return { do: 'persist', durable };
-}
-
-/** A role that answers each input with what the test has prepared for it. */
-class Script implements Role {
-  readonly heard: RoleInput[] = [];
-  deadlineMs: number | null = null;
-  private readonly answers: ((input: RoleInput) => RoleOutput[])[] = [];
-
-  /** What the next input leads to. */
-  next(...outputs: RoleOutput[]): this {
-    this.answers.push(() => outputs);
-    return this;
-  }
-
-  step(input: RoleInput): RoleOutput[] {
-    this.heard.push(input);
-    return this.answers.shift()?.(input) ?? [];
-  }
-
-  nextDeadlineMs(): number | null {
-    return this.deadlineMs;
-  }
-
-  describe() {
-    return STATUS;
-  }
-}
-
-class DriverRig {
-  readonly role = new Script();
-  readonly log: string[] = [];
-  readonly heardFrom: number[] = [];
-  readonly saves: { resolve(): void; reject(): void; durable: Durable }[] = [];
-  readonly link = new Link(ours, 0);
-  readonly deadlines: (number | null)[] = [];
-  onSend: (frame: Uint8Array) => void = () => {};
-  readonly driver: Driver;
-
-  constructor() {
-    const ports = {
-      clock: { nowMs: () => 100 },
-      timer: { set: (atMs: number | null) => void this.deadlines.push(atMs) },
-      store: { save: (durable: Durable) => this.save(durable) },
-      radio: {
-        mtuBytes: 255,
-        send: (frame: Uint8Array) => {
-          this.log.push(`sent ${this.show(frame)}`);
-          this.onSend(frame);
-        },
-        close: async () => {},
-      },
-      link: this.link,
-      body: {
-        undockMs: 0,
-        report: () => ({
-          place: 'away' as const,
-          batteryPercent: 1,
-          charging: null,
-          fault: null,
-          alarm: null,
-        }),
-        command: (command: { do: string }) => void this.log.push(`body ${command.do}`),
-        close: async () => {},
-      },
-    };
-    const listener = {
-      onEvent: (event: TraceEvent) => void this.log.push(`event ${event.event}`),
-      onReply: (ticket: number, error: string | null) =>
-        void this.log.push(`reply ${ticket} ${error ?? 'ok'}`),
-      onFinished: (again: boolean) => void this.log.push(`finished ${again}`),
-      onServiceFrame: () => {},
-      onHeard: (from: number) => void this.heardFrom.push(from),
-      onAssertionFailed: (assumption: string) => expect.fail(assumption),
-      onDuplicateIdentity: () => void this.log.push('twin'),
-    };
-    const options = { self: 0, roster: ROSTER, traceFrames: false };
-    this.driver = new Driver(this.role, ports, listener, options);
-  }
-
-  private save(durable: Durable): Promise<void> {
-    this.log.push(`save boot ${durable.boot} epoch ${durable.epoch}`);
-    return new Promise<void>((resolve, fail) => {
-      this.saves.push({ resolve, durable, reject: () => fail(new Error('disk full')) });
-    });
-  }
-
-  private show(frame: Uint8Array): string {
-    const opened = ours.open(frame);
-    if (typeof opened === 'string') return opened;
-    return `${'epoch' in opened.message ? opened.message.epoch : ''} boot ${opened.boot}`;
-  }
-
-  start(...outputs: RoleOutput[]): this {
-    this.role.next(...outputs);
-    this.driver.feed({ type: 'start', offPad: true, reason: 'test' });
-    return this;
-  }
-
-  /** Past the start: boot 1 is on disk. */
-  static async started(): Promise<DriverRig> {
-    const rig = new DriverRig().start(persist(1));
-    rig.saves[0]!.resolve();
-    await settle();
-    rig.take();
-    return rig;
-  }
-
-  tick(...outputs: RoleOutput[]): this {
-    this.role.next(...outputs);
-    this.driver.feed({ type: 'tick' });
-    return this;
-  }
-
-  take(): string[] {
-    return this.log.splice(0);
-  }
-}
-
-async function settle(): Promise<void> {
-  for (let turn = 0; turn < 5; turn += 1) await Promise.resolve();
-}
+import type { Message } from '../../../src/protocol/index.ts';
+import { MAX_STEPS_PER_INPUT } from '../../../src/runtime/driver.ts';
+import { drainPromises } from '../../support/clock.ts';
+import * as msg from '../protocol/messages.ts';
+import { claim, DriverRig, ours, persist, said, send } from './rig.ts';
 
 describe('a boot', () => {
   it('is on disk before anything at all is sent under it (S5)', async () => {
     const rig = new DriverRig().start(persist(1), send(1), send(2, { durable: true }));
     rig.tick(send(3));
-    await settle();
+    await drainPromises();
     expect(rig.take()).toEqual(['save boot 1 epoch 0']);
-    rig.saves[0]!.resolve();
-    await settle();
+    await rig.saved(0);
     expect(rig.take()).toEqual(['sent 1 boot 1', 'sent 2 boot 1', 'sent 3 boot 1']);
   });
 
   it('that changes without a restart is also saved before any waiting frame uses it', async () => {
     const rig = await DriverRig.started();
     rig.tick(persist(1, 7), send(7, { durable: true }), persist(9, 7), { do: 'reboot', boot: 9 });
-    rig.saves[1]!.resolve();
-    await settle();
+    await rig.saved(1);
     // The promise of epoch 7 may leave, but not under a boot that a power cut would take back.
     expect(rig.take().filter((said) => said === 'sent 7 boot 9')).toEqual([]);
-    rig.saves[2]!.resolve();
-    await settle();
+    await rig.saved(2);
     expect(rig.driver.bootNumber).toBe(9);
   });
 });
@@ -174,11 +34,9 @@ describe('a durable message', () => {
     rig.tick(persist(1, 4), send(4, { durable: true }), send(5), persist(1, 6));
     rig.tick(send(6, { durable: true }));
     expect(rig.take()).toEqual(['save boot 1 epoch 4', 'sent 5 boot 1', 'save boot 1 epoch 6']);
-    rig.saves[1]!.resolve();
-    await settle();
+    await rig.saved(1);
     expect(rig.take()).toEqual(['sent 4 boot 1']);
-    rig.saves[2]!.resolve();
-    await settle();
+    await rig.saved(2);
     expect(rig.take()).toEqual(['sent 6 boot 1']);
   });
 
@@ -190,24 +48,22 @@ describe('a durable message', () => {
   it('is withheld after a failed save until a later state is saved', async () => {
     const rig = await DriverRig.started();
     rig.tick(persist(1, 4), send(4, { durable: true }));
-    rig.saves[1]!.reject();
-    await settle();
+    rig.saves[1]!.reject(new Error('disk full'));
+    await drainPromises();
     rig.tick(send(5));
     expect(rig.take()).toEqual(['save boot 1 epoch 4', 'sent 5 boot 1']);
     // A save replaces all earlier ones, so this one keeps the promise of epoch 4, too.
     rig.tick(persist(1, 6));
-    rig.saves[2]!.resolve();
-    await settle();
+    await rig.saved(2);
     expect(rig.take()).toEqual(['save boot 1 epoch 6', 'sent 4 boot 1']);
   });
 
   it('is looped back to its sender only after the save', async () => {
     const rig = await DriverRig.started();
     rig.tick(persist(1, 4), send(4, { durable: true, self: true }));
-    expect(rig.role.heard.filter((input) => input.type === 'message')).toEqual([]);
-    rig.saves[1]!.resolve();
-    await settle();
-    expect(rig.role.heard.at(-1)).toEqual({
+    expect(rig.heard.filter((input) => input.type === 'message')).toEqual([]);
+    await rig.saved(1);
+    expect(rig.heard.at(-1)).toEqual({
       type: 'message',
       from: 0,
       boot: 1,
@@ -221,7 +77,7 @@ describe('a durable message', () => {
     const rig = await DriverRig.started();
     rig.tick(send(4, { air: false, self: true }));
     expect(rig.take()).toEqual([]);
-    expect(rig.role.heard.at(-1)).toMatchObject({ message: claim(4) });
+    expect(rig.heard.at(-1)).toMatchObject({ message: claim(4) });
   });
 
   it('waits in a bounded queue, which drops the oldest if the disk is slow', async () => {
@@ -229,8 +85,7 @@ describe('a durable message', () => {
     rig.tick(persist(1, 4));
     for (let epoch = 0; epoch < 1000; epoch += 1) rig.tick(send(epoch, { durable: true }));
     rig.take();
-    rig.saves[1]!.resolve();
-    await settle();
+    await rig.saved(1);
     const sent = rig.take();
     expect(sent).toHaveLength(64);
     expect(sent.at(-1)).toBe('sent 999 boot 1');
@@ -240,8 +95,7 @@ describe('a durable message', () => {
     const rig = await DriverRig.started();
     rig.tick(persist(1, 4), send(4, { durable: true }));
     rig.driver.close();
-    rig.saves[1]!.resolve();
-    await settle();
+    await rig.saved(1);
     expect(rig.take()).toEqual(['save boot 1 epoch 4']);
     rig.tick(send(5));
     expect(rig.take()).toEqual([]);
@@ -255,7 +109,7 @@ describe('inputs', () => {
     rig.driver.feed({ type: 'tick' });
     rig.driver.feed({ type: 'command', verb: 'hold', ticket: 3 });
     rig.driver.hear(Uint8Array.of(1, 2, 3));
-    expect(rig.role.heard).toEqual([]);
+    expect(rig.heard).toEqual([]);
     expect(rig.take()).toMatchInlineSnapshot(`
       [
         "reply 3 the member is still starting",
@@ -266,25 +120,23 @@ describe('inputs', () => {
   it('that arrive while outputs are executing wait until all have finished', async () => {
     const rig = await DriverRig.started();
     // A radio that hands a frame of somebody else back from within `send`.
-    const other = new Link(ours, 1);
-    other.startBoot(1);
     rig.link.prove(1, 1, 0);
-    rig.onSend = () => {
-      rig.onSend = () => {};
+    rig.onDeed = () => {
+      rig.onDeed = () => {};
       rig.log.push('reentered');
-      rig.driver.hear(other.seal(claim(99))!);
+      rig.driver.hear(said(1, claim(99)).bytes);
     };
-    rig.role.next(send(4), { do: 'body', command: { do: 'wait', pad: 0, ahead: 1 } });
+    rig.next(send(4), { do: 'body', command: { do: 'wait', pad: 0, ahead: 1 } });
     rig.tick({ do: 'body', command: { do: 'leave' } });
     expect(rig.take()).toEqual(['sent 4 boot 1', 'reentered', 'body wait', 'body leave']);
-    expect(rig.role.heard.at(-1)).toMatchObject({ type: 'message', from: 1 });
+    expect(rig.heard.at(-1)).toMatchObject({ type: 'message', from: 1 });
   });
 
   it('are processed in arrival order, including loopback messages', async () => {
     const rig = await DriverRig.started();
-    rig.role.next(send(1, { self: true }), send(2, { self: true }));
+    rig.next(send(1, { self: true }), send(2, { self: true }));
     rig.driver.feed({ type: 'tick' });
-    const epochs = rig.role.heard.flatMap((input) =>
+    const epochs = rig.heard.flatMap((input) =>
       input.type === 'message' && 'epoch' in input.message ? [input.message.epoch] : [],
     );
     expect(epochs).toEqual([1, 2]);
@@ -293,16 +145,14 @@ describe('inputs', () => {
   it("each set the timer once, to the role's next deadline", async () => {
     const rig = await DriverRig.started();
     rig.deadlines.length = 0;
-    rig.role.deadlineMs = 250;
+    rig.deadlineMs = 250;
     rig.tick();
     expect(rig.deadlines).toEqual([250]);
   });
 
   it('that are frames are counted, by kind or by reason', async () => {
     const rig = await DriverRig.started();
-    const other = new Link(ours, 1);
-    other.startBoot(1);
-    const frame = other.seal(claim(5))!;
+    const frame = said(1, claim(5)).bytes;
     rig.driver.hear(frame);
     rig.link.prove(1, 1, 0);
     rig.driver.hear(frame);
@@ -340,7 +190,7 @@ describe('outputs', () => {
   it('that do not fit a frame are counted, and the others still execute', async () => {
     const rig = await DriverRig.started();
     const asking = Array.from({ length: 200 }, () => 40);
-    const hold: Message = { kind: 'hold', pad: 0, fence: { epoch: 1, counter: 1 }, asking };
+    const hold: Message = msg.hold({ epoch: 1, counter: 1 }, asking);
     rig.tick({ do: 'send', message: hold, durable: false, air: true, self: false }, send(2));
     expect(rig.take()).toEqual(['sent 2 boot 1']);
     expect(rig.driver.counts.dropped).toEqual({ oversized: 1 });
@@ -350,28 +200,28 @@ describe('outputs', () => {
     const rig = await DriverRig.started();
     (rig.link as unknown as { sequence: number }).sequence = 0xffffff - 0xffff;
     rig.tick(send(2));
-    expect(rig.role.heard.at(-1)).toMatchObject({ type: 'stop', now: false });
+    expect(rig.heard.at(-1)).toMatchObject({ type: 'stop', now: false });
     rig.tick(send(3), { do: 'finished' });
     expect(rig.take().at(-1)).toBe('finished true');
-    expect(rig.role.heard.filter((input) => input.type === 'stop')).toHaveLength(1);
+    expect(rig.heard.filter((input) => input.type === 'stop')).toHaveLength(1);
   });
 
   it('report a peer as heard only if its frame cannot be a replay', () => {
     const rig = new DriverRig();
-    const said = (sequence: number) => ours.seal({ source: 1, boot: 3, sequence }, claim(4))!;
-    rig.role.next(persist(1));
+    const frame = (sequence: number) => ours.seal({ source: 1, boot: 3, sequence }, claim(4))!;
+    rig.next(persist(1));
     rig.driver.feed({ type: 'start', offPad: false, reason: 'test' });
-    rig.driver.hear(said(1));
+    rig.driver.hear(frame(1));
     expect(rig.heardFrom).toEqual([]);
     rig.link.prove(1, 3, 1);
-    rig.driver.hear(said(2));
-    rig.driver.hear(said(2));
+    rig.driver.hear(frame(2));
+    rig.driver.hear(frame(2));
     expect(rig.heardFrom).toEqual([1]);
   });
 
   it('report a peer as heard as soon as it has proved that it is alive', () => {
     const rig = new DriverRig();
-    rig.role.next(persist(1));
+    rig.next(persist(1));
     rig.driver.feed({ type: 'start', offPad: false, reason: 'test' });
     rig.tick({ do: 'prove', peer: 1, boot: 3, sequence: 1 });
     expect(rig.heardFrom).toEqual([1]);
@@ -387,13 +237,12 @@ describe('the limit on steps', () => {
     ['inputs from a port', [send(1)]],
   ])('stops the motors and the driver in a loop of %s', async (_, outputs) => {
     const rig = await DriverRig.started();
-    rig.onSend = () => rig.driver.feed({ type: 'tick' });
-    rig.role.deadlineMs = 200;
+    rig.onDeed = () => rig.driver.feed({ type: 'tick' });
+    rig.deadlineMs = 200;
     rig.tick(persist(1, 2), send(2, { durable: true }));
-    for (let step = 0; step < 2 * MAX_STEPS_PER_INPUT; step += 1) rig.role.next(...outputs);
+    for (let step = 0; step < 2 * MAX_STEPS_PER_INPUT; step += 1) rig.next(...outputs);
     expect(() => rig.tick()).toThrow('[endless-loop]');
-    rig.saves[1]!.resolve();
-    await settle();
+    await rig.saved(1);
     expect(rig.tick().take().at(-1)).toBe('body stop');
     expect(rig.deadlines.at(-1)).toBeNull();
   });
@@ -403,7 +252,7 @@ describe('the limit on steps', () => {
     for (let epoch = 0; epoch < 2 * MAX_STEPS_PER_INPUT; epoch += 1)
       rig.tick(persist(1, epoch), send(1, { durable: true, self: true }));
     for (const save of rig.saves) save.resolve();
-    await settle();
+    await drainPromises();
     expect(rig.tick(send(7)).take().at(-1)).toBe('sent 7 boot 1');
   });
 });

@@ -1,32 +1,16 @@
 /** What a member's health says of frames: r1 of three robots, with the pads p1 and p2. */
+
 import { describe, expect, it } from 'vitest';
 import type { Admit, Enter, Message } from '../../../src/protocol/index.ts';
 import { Health } from '../../../src/runtime/health.ts';
+import * as msg from '../protocol/messages.ts';
 import { fence, rosterOf } from '../protocol/stage.ts';
 
-const enter = (attempt: number, counter = 8): Enter => ({
-  kind: 'enter',
-  pad: 0,
-  fence: fence(4, counter),
-  attempt,
-  released: null,
-});
-const admit = (attempt: number, change: Partial<Admit> = {}): Admit => ({
-  kind: 'admit',
-  pad: 0,
-  robot: 0,
-  fence: fence(4, 8),
-  attempt,
-  leaseMs: 2000,
-  ...change,
-});
-const request = (n: number): Message => ({ kind: 'request', pad: 0, epoch: 4, n, urgency: 0 });
-const hold = (counter: number, epoch = 4): Message => ({
-  kind: 'hold',
-  pad: 0,
-  fence: fence(epoch, counter),
-  asking: [],
-});
+const enter = (attempt: number, counter = 8): Enter => msg.enter(fence(4, counter), attempt);
+const admit = (attempt: number, change: Partial<Admit> = {}): Admit =>
+  msg.admit(fence(4, 8), attempt, { leaseMs: 2000, ...change });
+const request = (n: number): Message => msg.request(4, n);
+const hold = (counter: number, epoch = 4): Message => msg.hold(fence(epoch, counter));
 
 function make() {
   const roundTrips: number[] = [];
@@ -67,16 +51,8 @@ describe('retries', () => {
     const { health } = make();
     for (const n of [1, 1, 1, 2]) health.sent(request(n), 0);
     expect(health.report(0).retries).toBe(2);
-    const pass = (counter: number): Message => ({
-      kind: 'token',
-      pad: 0,
-      to: 1,
-      toBoot: 1,
-      fence: fence(4, counter),
-      released: null,
-      lastServed: [],
-      queue: [],
-    });
+    const pass = (counter: number): Message =>
+      msg.token(fence(4, counter), { to: 1, lastServed: [] });
     for (const counter of [9, 9, 10]) health.sent(pass(counter), 0);
     expect(health.report(0).retries).toBe(3);
   });

@@ -1,18 +1,14 @@
 /** With frame tracing on, the driver records every input and output of its role. */
-import { describe, expect, it } from 'vitest';
-import { freshDurable, type Message } from '../../../src/protocol/index.ts';
-import { LAN_TIMING } from '../../../src/radio/timing.ts';
-import type { Role, RoleInput, RoleOutput } from '../../../src/roles/role.ts';
-import { Driver } from '../../../src/runtime/driver.ts';
-import type { Incarnation } from '../../../src/runtime/incarnation.ts';
-import { isRecord, type TraceEvent } from '../../../src/runtime/trace.ts';
-import { Link } from '../../../src/wire/link.ts';
-import { STATUS } from '../../support/states.ts';
-import { codec, ROSTER } from '../wire/swarm.ts';
 
-const ours = codec();
-const claim = (epoch: number): Message => ({ kind: 'claim', epoch });
-const DURABLE = freshDurable(5);
+import { describe, expect, it } from 'vitest';
+import { LAN_TIMING } from '../../../src/radio/timing.ts';
+import type { RoleInput } from '../../../src/roles/role.ts';
+import type { Incarnation } from '../../../src/runtime/incarnation.ts';
+import { isRecord } from '../../../src/runtime/trace.ts';
+import { Link } from '../../../src/wire/link.ts';
+import { ROSTER } from '../wire/swarm.ts';
+import { claim, DriverRig, DURABLE, ours, persist, said, send } from './rig.ts';
+
 const INCARNATION: Incarnation = {
   roost: '1.2.3',
   role: 'robot',
@@ -23,125 +19,40 @@ const INCARNATION: Incarnation = {
   report: { place: 'away', batteryPercent: 50, charging: null, fault: null, alarm: null },
 };
 
-const send = (epoch: number, self = false, air = true): RoleOutput => {
-  return { do: 'send', message: claim(epoch), durable: false, air, self };
-};
-const persist = (change: object): RoleOutput => {
-  return { do: 'persist', durable: { ...DURABLE, ...change } };
-};
-
-class RecorderRig implements Role {
-  readonly heard: RoleInput[] = [];
-  readonly events: TraceEvent[] = [];
-  readonly saves: (() => void)[] = [];
-  readonly link = new Link(ours, 0);
-  readonly driver: Driver;
-  deadlineMs: number | null = null;
-  nowMs = 100;
-  /** What the member does to the world calls this, as a world that answers at once. */
-  onDeed: () => void = () => {};
-  private readonly answers: RoleOutput[][] = [];
-
-  constructor(traceFrames = true) {
-    const deed = (): void => this.onDeed();
-    const ports = {
-      clock: { nowMs: () => this.nowMs++ },
-      timer: { set: () => {} },
-      // biome-ignore lint/suspicious/noThenProperty: a disk that the test tells when it is done.
-      store: { save: () => ({ then: (done: () => void) => this.saves.push(done) }) as never },
-      radio: { mtuBytes: 255, send: deed, close: async () => {} },
-      link: this.link,
-      body: { command: deed } as never,
-    };
-    const listener = {
-      onEvent: (event: TraceEvent) => void this.events.push(event),
-      onReply: () => {},
-      onFinished: deed,
-      onServiceFrame: () => {},
-      onAssertionFailed: (assumption: string) => expect.fail(assumption),
-      onDuplicateIdentity: deed,
-    };
-    const options = { self: 0, roster: ROSTER, traceFrames, life: INCARNATION };
-    this.driver = new Driver(this, ports, listener, options);
-  }
-
-  step(input: RoleInput): RoleOutput[] {
-    this.heard.push(input);
-    return this.answers.shift() ?? [];
-  }
-
-  nextDeadlineMs(): number | null {
-    return this.deadlineMs;
-  }
-
-  describe() {
-    return STATUS;
-  }
-
-  /** Answers the inputs that come next. */
-  next(...answers: RoleOutput[][]): this {
-    this.answers.push(...answers);
-    return this;
-  }
-
-  take(): TraceEvent[] {
-    return this.events.splice(0);
-  }
-
-  /** Past the start, with boot 1 on disk. */
-  static started(traceFrames = true): RecorderRig {
-    const rig = new RecorderRig(traceFrames).next([persist({ boot: 1 })]);
-    rig.driver.feed({ type: 'start', offPad: true, reason: 'test' });
-    rig.saves[0]!();
-    rig.take();
-    return rig;
-  }
-
-  tick(...outputs: RoleOutput[]): this {
-    this.next(outputs);
-    this.driver.feed({ type: 'tick' });
-    return this;
-  }
-}
-
-/** A frame of another member. */
-function said(by: number, message: Message, boot = 1): { link: Link; bytes: Uint8Array } {
-  const link = new Link(ours, by);
-  link.startBoot(boot);
-  return { link, bytes: link.seal(message)! };
-}
+const TRACED = { traceFrames: true, life: INCARNATION };
+const DURABLY = { durable: true };
+const LOOPED = { self: true };
 
 describe('a record', () => {
   it("of the incarnation comes first, with all of the role's parameters but no key", () => {
-    const rig = new RecorderRig().next([persist({ boot: 1 })]);
+    const rig = new DriverRig(TRACED);
     rig.driver.drop('noise', 3);
     rig.driver.feed({ type: 'tick' });
-    expect(rig.take()).toEqual([]);
-    rig.driver.feed({ type: 'start', offPad: true, reason: 'test' });
-    expect(rig.take()).toEqual([
+    expect(rig.takeEvents()).toEqual([]);
+    expect(rig.start(persist(1)).takeEvents()).toEqual([
       { event: 'life', format: 1, wire: 1, ...INCARNATION },
       { event: 'input', at: 100, input: { type: 'start', offPad: true, reason: 'test' } },
       { event: 'persist', save: 1, change: { ...DURABLE, boot: 1 } },
     ]);
   });
 
-  it('of an input has the time that the role was given', () => {
-    const rig = RecorderRig.started();
+  it('of an input has the time that the role was given', async () => {
+    const rig = await DriverRig.started(TRACED);
     rig.deadlineMs = 250.5;
     rig.tick();
     rig.nowMs = 260.125;
     rig.tick();
     const body: RoleInput = { type: 'body', report: INCARNATION.report as never };
     rig.driver.feed(body);
-    expect(rig.take()).toEqual([
+    expect(rig.takeEvents()).toEqual([
       { event: 'timer', at: 101, due: null },
       { event: 'timer', at: 260.125, due: 250.5 },
       { event: 'input', at: 261.125, input: body },
     ]);
   });
 
-  it('of a frame has its name and its outcome', () => {
-    const rig = RecorderRig.started();
+  it('of a frame has its name and its outcome', async () => {
+    const rig = await DriverRig.started(TRACED);
     const { link, bytes } = said(1, claim(5));
     const frame = {
       kind: 'claim',
@@ -155,7 +66,7 @@ describe('a record', () => {
     rig.driver.hear(link.seal(claim(6))!);
     rig.driver.hear(bytes);
     rig.driver.hear(Uint8Array.of(1));
-    expect(rig.take()).toEqual([
+    expect(rig.takeEvents()).toEqual([
       { event: 'drop', reason: 'unproven', ...frame, at: 101 },
       { event: 'rx', ...frame, frame: 'r2/1/2', message: claim(6), proven: true, at: 102 },
       { event: 'drop', reason: 'replayed', ...frame },
@@ -163,21 +74,23 @@ describe('a record', () => {
     ]);
   });
 
-  it("of a frame with the member's own ID is written for a duplicate, not an echo", () => {
-    const rig = RecorderRig.started().tick(send(1));
+  it("of a frame with the member's own ID is written for a duplicate, not an echo", async () => {
+    const rig = (await DriverRig.started(TRACED)).tick(send(1));
     const duplicate = said(0, claim(9), 2);
-    rig.take();
+    rig.takeEvents();
     const echo = new Link(ours, 0);
     echo.startBoot(1);
     rig.driver.hear(echo.seal(claim(1))!);
-    expect(rig.take()).toEqual([]);
+    expect(rig.takeEvents()).toEqual([]);
     rig.driver.hear(duplicate.bytes);
-    expect(rig.take()).toMatchObject([{ event: 'rx', from: 0, frame: 'r1/2/1', proven: true }]);
+    expect(rig.takeEvents()).toMatchObject([
+      { event: 'rx', from: 0, frame: 'r1/2/1', proven: true },
+    ]);
     expect(rig.heard.at(-1)).toMatchObject({ type: 'own-frame', boot: 2 });
   });
 
-  it('of each output follows its input, in order', () => {
-    const rig = RecorderRig.started();
+  it('of each output follows its input, in order', async () => {
+    const rig = await DriverRig.started(TRACED);
     rig.tick(
       send(3),
       { do: 'body', command: { do: 'approach', pad: 1 } },
@@ -192,7 +105,7 @@ describe('a record', () => {
       { do: 'twin', reason: 'x' },
       { do: 'finished' },
     );
-    expect(rig.take()).toEqual([
+    expect(rig.takeEvents()).toEqual([
       { event: 'timer', at: 101, due: null },
       { event: 'tx', kind: 'claim', bytes: expect.any(Number), frame: 'r1/1/1', message: claim(3) },
       { event: 'command', command: { do: 'approach', pad: 1 } },
@@ -207,14 +120,17 @@ describe('a record', () => {
     ]);
   });
 
-  it('of a state contains only the changes', () => {
-    const rig = RecorderRig.started();
+  it('of a state contains only the changes', async () => {
+    const rig = await DriverRig.started(TRACED);
     const peer = { boot: 1, disk: 2, bootDisk: 0, otherBoot: 0 };
     const acceptor = { ceiling: { epoch: 1, counter: 2 }, leaseMs: 1, floorEpoch: 0 };
-    const before = { boot: 1, epoch: 4, peers: { 1: peer }, acceptors: DURABLE.acceptors };
-    rig.tick(persist(before), persist({ ...before, peers: { 1: peer, 7: { ...peer } } }));
-    rig.tick(persist({ ...before, peers: {}, acceptors: { 0: acceptor } }));
-    const changes = rig.take().flatMap((event) => (event.event === 'persist' ? [event] : []));
+    const before = { peers: { 1: peer }, acceptors: DURABLE.acceptors };
+    rig.tick(
+      persist(1, 4, before),
+      persist(1, 4, { ...before, peers: { 1: peer, 7: { ...peer } } }),
+    );
+    rig.tick(persist(1, 4, { ...before, peers: {}, acceptors: { 0: acceptor } }));
+    const changes = rig.takeEvents().flatMap((event) => (event.event === 'persist' ? [event] : []));
     expect(changes).toEqual([
       { event: 'persist', save: 2, change: { epoch: 4, peers: { 1: peer } } },
       { event: 'persist', save: 3, change: { peers: { 7: peer } } },
@@ -222,45 +138,45 @@ describe('a record', () => {
     ]);
   });
 
-  it('of a completed save precedes the frames that waited for it', () => {
-    const rig = RecorderRig.started();
-    rig.tick(persist({ boot: 1, epoch: 2 }), { ...send(2), durable: true } as RoleOutput);
-    expect(rig.take().map(({ event }) => event)).toEqual(['timer', 'persist']);
-    rig.saves[1]!();
-    expect(rig.take()).toMatchObject([
+  it('of a completed save precedes the frames that waited for it', async () => {
+    const rig = await DriverRig.started(TRACED);
+    rig.tick(persist(1, 2), send(2, DURABLY));
+    expect(rig.takeEvents().map(({ event }) => event)).toEqual(['timer', 'persist']);
+    rig.saves[1]!.resolve();
+    expect(rig.takeEvents()).toMatchObject([
       { event: 'saved', save: 2 },
       { event: 'tx', frame: 'r1/1/1' },
     ]);
   });
 
-  it('of a loopback message is marked as `own`', () => {
-    const rig = RecorderRig.started().tick(send(3, true, false));
+  it('of a loopback message is marked as `own`', async () => {
+    const rig = (await DriverRig.started(TRACED)).tick(send(3, { self: true, air: false }));
     const own = { type: 'message', from: 0, boot: 1, sequence: 0, message: claim(3), proven: true };
-    expect(rig.take()).toEqual([
+    expect(rig.takeEvents()).toEqual([
       { event: 'timer', at: 101, due: null },
       { event: 'own', at: 102, input: own },
     ]);
   });
 
-  it('of a stop for exhausted sequence numbers is marked as `own`', () => {
-    const rig = RecorderRig.started();
+  it('of a stop for exhausted sequence numbers is marked as `own`', async () => {
+    const rig = await DriverRig.started(TRACED);
     (rig.link as unknown as { sequence: number }).sequence = 0xffffff;
     rig.tick(send(2));
     const stop = { type: 'stop', reason: 'sequence numbers used up', now: false };
-    expect(rig.take()).toEqual([
+    expect(rig.takeEvents()).toEqual([
       { event: 'timer', at: 101, due: null },
       { event: 'drop', reason: 'sequence-exhausted', bytes: 0, kind: 'claim' },
       { event: 'own', at: 102, input: stop },
     ]);
   });
 
-  it('is distinct from the published events', () => {
-    const rig = RecorderRig.started().tick(send(3), {
+  it('is distinct from the published events', async () => {
+    const rig = (await DriverRig.started(TRACED)).tick(send(3), {
       do: 'event',
       event: { event: 'stop', reason: 'x' },
     });
     rig.driver.close();
-    const events = rig.take().map(({ event }) => event);
+    const events = rig.takeEvents().map(({ event }) => event);
     expect(events).toEqual(['timer', 'tx', 'stop', 'closed']);
     expect(events.filter((event) => !isRecord(event))).toEqual(['stop']);
     expect(['body', 'enter', 'alarm', 'toString'].filter(isRecord)).toEqual([]);
@@ -268,20 +184,20 @@ describe('a record', () => {
 });
 
 describe('an input that arrives while outputs are executing', () => {
-  it('waits until loopback messages are processed, whatever its type', () => {
-    const rig = RecorderRig.started();
+  it('waits until loopback messages are processed, whatever its type', async () => {
+    const rig = await DriverRig.started(TRACED);
     const { bytes } = said(1, claim(6));
     rig.link.prove(1, 1, 0);
     rig.onDeed = () => {
       rig.onDeed = () => {};
       rig.driver.hear(bytes);
       rig.driver.take(rig.link.receive(said(2, claim(7)).bytes), 20);
-      rig.saves[1]!();
+      rig.saves[1]!.resolve();
       rig.driver.feed({ type: 'tick' });
     };
     rig.deadlineMs = 700;
-    rig.tick(persist({ boot: 1, epoch: 3 }), send(3, true), send(4, true));
-    expect(rig.take().map((event) => JSON.stringify(event))).toEqual([
+    rig.tick(persist(1, 3), send(3, LOOPED), send(4, LOOPED));
+    expect(rig.takeEvents().map((event) => JSON.stringify(event))).toEqual([
       expect.stringContaining('"timer"'),
       expect.stringContaining('"persist"'),
       expect.stringContaining('"r1/1/1"'),
@@ -295,42 +211,42 @@ describe('an input that arrives while outputs are executing', () => {
     ]);
   });
 
-  it('is checked afterwards, so a peer that the outputs verify is trusted', () => {
-    const rig = RecorderRig.started();
+  it('is checked afterwards, so a peer that the outputs verify is trusted', async () => {
+    const rig = await DriverRig.started(TRACED);
     rig.onDeed = () => rig.driver.hear(said(1, claim(6)).bytes);
     rig.tick(send(3), { do: 'prove', peer: 1, boot: 1, sequence: 0 });
-    const events = rig.take().map(({ event }) => event);
+    const events = rig.takeEvents().map(({ event }) => event);
     expect(events).toEqual(['timer', 'tx', 'prove', 'rx']);
   });
 
-  it('cancels the remaining outputs if it closes the driver', () => {
-    const rig = RecorderRig.started();
+  it('cancels the remaining outputs if it closes the driver', async () => {
+    const rig = await DriverRig.started(TRACED);
     rig.onDeed = () => rig.driver.close();
-    rig.tick(send(3, true), send(4));
-    expect(rig.take().map(({ event }) => event)).toEqual(['timer', 'tx', 'closed']);
+    rig.tick(send(3, LOOPED), send(4));
+    expect(rig.takeEvents().map(({ event }) => event)).toEqual(['timer', 'tx', 'closed']);
     rig.driver.close();
     rig.driver.hear(said(1, claim(6)).bytes);
-    rig.saves.at(-1)!();
-    expect(rig.take()).toEqual([]);
+    rig.saves.at(-1)!.resolve();
+    expect(rig.takeEvents()).toEqual([]);
   });
 
-  it('cancels frames that waited for the disk if it closes the driver', () => {
-    const rig = RecorderRig.started();
-    const waiting = { ...send(5), durable: true } as RoleOutput;
-    rig.tick(persist({ boot: 1, epoch: 2 }), waiting, waiting).take();
+  it('cancels frames that waited for the disk if it closes the driver', async () => {
+    const rig = await DriverRig.started(TRACED);
+    const waiting = send(5, DURABLY);
+    rig.tick(persist(1, 2), waiting, waiting).takeEvents();
     rig.onDeed = () => rig.driver.close();
-    rig.saves[1]!();
-    expect(rig.take().map(({ event }) => event)).toEqual(['saved', 'tx', 'closed']);
+    rig.saves[1]!.resolve();
+    expect(rig.takeEvents().map(({ event }) => event)).toEqual(['saved', 'tx', 'closed']);
   });
 });
 
-it('only events are recorded if frame tracing is off', () => {
-  const rig = RecorderRig.started(false);
-  rig.tick(send(3, true), persist({ boot: 1, epoch: 3 }), {
+it('only events are recorded if frame tracing is off', async () => {
+  const rig = await DriverRig.started({ life: INCARNATION });
+  rig.tick(send(3, LOOPED), persist(1, 3), {
     do: 'event',
     event: { event: 'stop', reason: 'x' },
   });
   rig.driver.hear(said(1, claim(6)).bytes);
   rig.driver.close();
-  expect(rig.take()).toEqual([{ event: 'stop', reason: 'x' }]);
+  expect(rig.takeEvents()).toEqual([{ event: 'stop', reason: 'x' }]);
 });

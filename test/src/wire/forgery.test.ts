@@ -1,13 +1,13 @@
 /** What somebody without the keys can send, by the hundred thousand: none of it may be taken for authentic. */
+
 import { describe, expect, it } from 'vitest';
-import { nodeCrypto, nodeKeyWrap } from '../../../firmware/platform/crypto.ts';
+import { nodeKeyWrap } from '../../../firmware/platform/crypto.ts';
 import { type Message, nextUint32, type RandomState } from '../../../src/protocol/index.ts';
 import { type Content, kindNumber } from '../../../src/wire/codec.ts';
-import { FrameCodec, MAX_FRAME_BYTES } from '../../../src/wire/frame.ts';
+import { MAX_FRAME_BYTES } from '../../../src/wire/frame.ts';
 import { wrapOffer } from '../../../src/wire/key-offer.ts';
 import {
   type KeyRing,
-  namespaceOf,
   type RingKey,
   ringOfOne,
   switchedTo,
@@ -18,33 +18,18 @@ import { Link, type Received } from '../../../src/wire/link.ts';
 import { Rekey } from '../../../src/wire/rekey.ts';
 import { ADMINISTRATOR, type ServiceFrame } from '../../../src/wire/service-frames.ts';
 import { sampled } from '../../support/campaign.ts';
-import { ROSTER } from './swarm.ts';
+import { bitFlips, FIRST, FIRST_KEY, kekOf, ringCodec } from './swarm.ts';
 
 /** Who hears it all; `PEER` speaks to it; the thief has been revoked. */
 const SELF = 3;
 const PEER = 5;
 const THIEF = 9;
 
-const FIRST_KEY = new Uint8Array(32).fill(7);
 const NEXT: RingKey = { id: 2, key: new Uint8Array(32).fill(8), revoked: [THIEF], overlapMs: 1000 };
-const FIRST = ringOfOne(namespaceOf(nodeCrypto, FIRST_KEY, 'test', 'hall'), FIRST_KEY);
 const BOTH = switchedTo(withKey(FIRST, NEXT), 2);
-const kekOf = (member: number) => new Uint8Array(32).fill(100 + member);
 
-function codecOf(ring: KeyRing, has: (member: number) => boolean, swarm = 'test'): FrameCodec {
-  const keks = (member: number) => (has(member) ? kekOf(member) : null);
-  return new FrameCodec({
-    crypto: nodeCrypto,
-    ring,
-    kekOf: keks,
-    swarm,
-    zone: 'hall',
-    roster: ROSTER,
-  });
-}
-
-const administrator = codecOf(BOTH, () => true);
-const peer = codecOf(BOTH, (member) => member === PEER);
+const administrator = ringCodec(BOTH, () => true);
+const peer = ringCodec(BOTH, (member) => member === PEER);
 
 const fence = { epoch: 5, counter: 40 };
 const queue = [{ robot: 3, life: 2, urgency: 1, overtaken: 2 }] as const;
@@ -99,7 +84,7 @@ const ROLL: ServiceFrame = { kind: 'roll', keyId: 2 };
 /** What PEER says, under each of the two keys, and what the administrator says to SELF. */
 const GENUINE: readonly Uint8Array[] = [
   ...[FIRST, BOTH].flatMap((ring) => {
-    const codec = codecOf(ring, () => false);
+    const codec = ringCodec(ring);
     return SAID.map(
       (said, at) =>
         codec.seal({ source: PEER, boot: 2, sequence: ring.sendingId * 100 + at }, said)!,
@@ -122,7 +107,7 @@ interface Listener {
 function listener(ring: KeyRing = BOTH, proven = true): Listener {
   const keysHeard: number[] = [];
   const link = new Link(
-    codecOf(ring, (member) => member === SELF),
+    ringCodec(ring, (member) => member === SELF),
     SELF,
     {
       onKey: (keyId) => keysHeard.push(keyId),
@@ -160,22 +145,11 @@ function withHeader(random: RandomState, at: number, values: readonly number[]):
 const upTo = (count: number) => Array.from({ length: count }, (_, value) => value);
 const KIND_BYTES = [...SAID, OFFER, ANSWER, ROLL].map(({ kind }) => (1 << 6) | kindNumber(kind));
 
-const otherSwarm = codecOf(
-  ringOfOne(FIRST.namespace, new Uint8Array(32).fill(99)),
-  () => false,
-  'test',
-);
-const namesakes = codecOf({ ...FIRST }, () => false, 'another');
-const thief = codecOf(FIRST, (member) => member === THIEF);
+const otherSwarm = ringCodec(ringOfOne(FIRST.namespace, new Uint8Array(32).fill(99)));
+const namesakes = ringCodec({ ...FIRST }, undefined, { swarm: 'another' });
+const thief = ringCodec(FIRST, (member) => member === THIEF);
 /** The thief has a key-encryption key of its own, and may call it that of another. */
-const posing = new FrameCodec({
-  crypto: nodeCrypto,
-  ring: FIRST,
-  kekOf: () => kekOf(THIEF),
-  swarm: 'test',
-  zone: 'hall',
-  roster: ROSTER,
-});
+const posing = ringCodec(FIRST, undefined, { kekOf: () => kekOf(THIEF) });
 
 /** Each makes one forgery. */
 const WAYS: Readonly<Record<string, (random: RandomState) => Uint8Array>> = {
@@ -286,11 +260,8 @@ describe('one frame of each kind', () => {
   });
 
   it.each(cases)('%s is dropped with any one bit flipped', (_, frame) => {
-    for (let bit = 0; bit < frame.length * 8; bit += 1) {
-      const damaged = frame.slice();
-      damaged[bit >> 3]! ^= 1 << (bit & 7);
+    for (const [bit, damaged] of bitFlips(frame).entries())
       expect(link.receive(damaged).type, `bit ${bit}`).toBe('drop');
-    }
   });
 
   it.each(cases)(
@@ -309,11 +280,8 @@ describe('one frame of each kind', () => {
 
   it('an answer to the administrator is dropped when corrupted or truncated', () => {
     expect(administrator.open(TO_ADMINISTRATOR)).toMatchObject({ message: ANSWER });
-    for (let bit = 0; bit < TO_ADMINISTRATOR.length * 8; bit += 1) {
-      const damaged = TO_ADMINISTRATOR.slice();
-      damaged[bit >> 3]! ^= 1 << (bit & 7);
+    for (const [bit, damaged] of bitFlips(TO_ADMINISTRATOR).entries())
       expect(typeof administrator.open(damaged), `bit ${bit}`).toBe('string');
-    }
     for (let length = 0; length < TO_ADMINISTRATOR.length; length += 1)
       expect(typeof administrator.open(TO_ADMINISTRATOR.subarray(0, length))).toBe('string');
   });
@@ -329,15 +297,8 @@ describe('replayed frames', () => {
   }
 
   /** A life of PEER on the air: all that it says, several times over. */
-  function recordedIncarnation(boot: number): {
-    sealed: Uint8Array[];
-    said: Content[];
-    link: Link;
-  } {
-    const link = new Link(
-      codecOf(BOTH, () => false),
-      PEER,
-    );
+  function recordedIncarnation(boot: number) {
+    const link = new Link(ringCodec(BOTH), PEER);
     link.startBoot(boot);
     const said = [...SAID, ...SAID, ...SAID, ...MESSAGES];
     return { sealed: said.map((each) => link.seal(each)!), said, link };

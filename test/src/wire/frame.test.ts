@@ -2,18 +2,11 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
 import type { Message } from '../../../src/protocol/index.ts';
-import { FrameCodec, MAX_FRAME_BYTES, MAX_SEQUENCE, tagOf } from '../../../src/wire/frame.ts';
-import {
-  type KeyRing,
-  namespaceOf,
-  type RingKey,
-  ringOfOne,
-  switchedTo,
-  withKey,
-} from '../../../src/wire/keyring.ts';
+import { type FrameCodec, MAX_FRAME_BYTES, MAX_SEQUENCE, tagOf } from '../../../src/wire/frame.ts';
+import { type KeyRing, type RingKey, switchedTo, withKey } from '../../../src/wire/keyring.ts';
 import { ADMINISTRATOR, type KeyServiceFrame } from '../../../src/wire/service-frames.ts';
 import { message, padOfMessage } from './arbitraries.ts';
-import { codec, ROSTER } from './swarm.ts';
+import { bitFlips, codec, FIRST, ROSTER, ringCodec } from './swarm.ts';
 
 const ours = codec();
 const header = { source: 3, boot: 5, sequence: 77 };
@@ -80,16 +73,9 @@ describe('a frame', () => {
 
   it('is never accepted with one bit flipped', () => {
     for (const said of [EXIT, CLAIM]) {
-      const frame = sealed(said);
-      const reasons: Record<string, number> = {};
-      for (let bit = 0; bit < frame.length * 8; bit += 1) {
-        const damaged = frame.slice();
-        damaged[bit >> 3]! ^= 1 << (bit & 7);
-        const opened = ours.open(damaged);
-        expect(typeof opened, `bit ${bit}`).toBe('string');
-        reasons[opened as string] = (reasons[opened as string] ?? 0) + 1;
-      }
-      expect(Object.keys(reasons)).toContain('forged');
+      const reasons = bitFlips(sealed(said)).map((damaged) => ours.open(damaged));
+      expect(reasons.filter((reason) => typeof reason !== 'string')).toEqual([]);
+      expect(reasons).toContain('forged');
     }
   });
 
@@ -199,27 +185,16 @@ describe('a frame', () => {
   });
 });
 
-const FIRST_KEY = new Uint8Array(32).fill(7);
-const FIRST = ringOfOne(namespaceOf(nodeCrypto, FIRST_KEY, 'test', 'hall'), FIRST_KEY);
 const key = (id: number, revoked: readonly number[] = []): RingKey => ({
   id,
   key: new Uint8Array(32).fill(60 + id),
   revoked,
   overlapMs: 1000,
 });
-const kekOf = (member: number) => new Uint8Array(32).fill(100 + member);
 
 /** The codec of a member with such a ring and its own key-encryption key; of the administrator for null. */
-function ringed(ring: KeyRing, member: number | null = null): FrameCodec {
-  return new FrameCodec({
-    crypto: nodeCrypto,
-    ring,
-    kekOf: (of) => (member === null || of === member ? kekOf(of) : null),
-    swarm: 'test',
-    zone: 'hall',
-    roster: ROSTER,
-  });
-}
+const ringed = (ring: KeyRing, member: number | null = null): FrameCodec =>
+  ringCodec(ring, (of) => member === null || of === member);
 
 describe('a codec with several keys', () => {
   const both = withKey(FIRST, key(2));

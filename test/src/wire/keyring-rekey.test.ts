@@ -3,6 +3,7 @@ import { newestKey, type RingKey, ringOfOne } from '../../../src/wire/keyring.ts
 import { Rekey, type RekeyInput, type RekeyOutput } from '../../../src/wire/rekey.ts';
 import { WHOLE } from '../../support/whole.ts';
 import { CALM, KeySwarm, OVERLAP_MS, type Weather } from './keyring-swarm.ts';
+import { FIRST as SWARM_RING } from './swarm.ts';
 
 const SELF = 3;
 /** Seeds of storms. */
@@ -255,7 +256,7 @@ describe('a swarm that changes its key', () => {
     for (let step = 0; step < 1000 && swarm.members[0]!.ring.sendingId === 1; step += 1)
       swarm.run(1);
     expect(swarm.members[0]!.ring.sendingId).toBe(2);
-    const late = swarm.codecOf(swarm.first, () => null);
+    const late = swarm.codecOf(SWARM_RING, () => false);
     const from = (source: number) =>
       late.seal({ source, boot: 1, sequence: 0xffff }, { kind: 'claim', epoch: 1 })!;
     expect(swarm.openedBy(0, from(2))).toBe('revoked');

@@ -2,17 +2,16 @@
  * A swarm whose members only have keys: real codecs, links and the pure step, over a medium that loses frames,
  * on disks that fail and machines that crash. In virtual time; a seed decides about everything.
  */
-import { nodeCrypto, nodeKeyWrap } from '../../../firmware/platform/crypto.ts';
+
+import { nodeKeyWrap } from '../../../firmware/platform/crypto.ts';
 import { nextUint32, type RandomState, type Roster } from '../../../src/protocol/index.ts';
-import { type DropReason, FrameCodec } from '../../../src/wire/frame.ts';
+import type { DropReason, FrameCodec } from '../../../src/wire/frame.ts';
 import { unwrapOffer, wrapOffer } from '../../../src/wire/key-offer.ts';
 import {
   type KeyRing,
   mergeRings,
-  namespaceOf,
   newestKey,
   type RingKey,
-  ringOfOne,
   switchedTo,
   withKey,
   withoutOlder,
@@ -21,9 +20,9 @@ import { Link } from '../../../src/wire/link.ts';
 import { type KeyNews, Rekey, type RekeyInput } from '../../../src/wire/rekey.ts';
 import type { Keyed } from '../../../src/wire/service-frames.ts';
 import { RollOver } from '../../../tools/keys/roll-over.ts';
+import { FIRST, kekOf, ringCodec } from './swarm.ts';
 
 export const OVERLAP_MS = 1000;
-const SWARM = { swarm: 'test', zone: 'hall' };
 
 export interface Weather {
   /** Of a thousand frames so many are lost on their way to each member. */
@@ -67,9 +66,7 @@ class KeyMember {
     this.ring = merged.ring;
     this.saving = null;
     this.rekey = new Rekey(this.index, this.ring, 0);
-    this.codec = this.swarm.codecOf(this.ring, (member) =>
-      member === this.index ? this.swarm.kekOf(member) : null,
-    );
+    this.codec = this.swarm.codecOf(this.ring, (member) => member === this.index);
     this.link = new Link(this.codec, this.index, {
       onKey: (keyId) => this.step({ type: 'heard', keyId }),
       onUnknownKey: (keyId) => this.step({ type: 'unknown', keyId }),
@@ -82,7 +79,7 @@ class KeyMember {
     const received = this.link.receive(bytes);
     if (received.type !== 'aside' || received.aside.kind !== 'key') return;
     const { ticket, wrapped } = received.aside;
-    const key = unwrapOffer(nodeKeyWrap, this.swarm.kekOf(this.index), wrapped);
+    const key = unwrapOffer(nodeKeyWrap, kekOf(this.index), wrapped);
     if (key) this.step({ type: 'offer', ticket, key });
   }
 
@@ -130,13 +127,12 @@ export class KeySwarm {
   readonly roster: Roster;
   readonly members: KeyMember[];
   /** The administrator's file. */
-  file: KeyRing;
+  file = FIRST;
   rollOver: RollOver | null = null;
   /** What was promised and not kept, if anything. */
   readonly broken: string[] = [];
   /** All that was ever on the air. */
   readonly air: Uint8Array[] = [];
-  readonly first: KeyRing;
   private readonly random: RandomState;
   private readonly highestSending: number[];
   private tickets = 0;
@@ -148,22 +144,15 @@ export class KeySwarm {
       robots: Array.from({ length: count }, (_, index) => ({ id: `r${index}`, rank: index + 1 })),
       pads: [{ id: 'p1', guard: 'controller' }],
     };
-    const key = new Uint8Array(32).fill(7);
-    this.first = ringOfOne(namespaceOf(nodeCrypto, key, SWARM.swarm, SWARM.zone), key);
-    this.file = this.first;
     this.members = Array.from(
       { length: count + 1 },
-      (_, index) => new KeyMember(this, index, this.first),
+      (_, index) => new KeyMember(this, index, FIRST),
     );
     this.highestSending = this.members.map(() => 0);
   }
 
-  codecOf(ring: KeyRing, kekOf: (member: number) => Uint8Array | null): FrameCodec {
-    return new FrameCodec({ crypto: nodeCrypto, ring, kekOf, ...SWARM, roster: this.roster });
-  }
-
-  kekOf(member: number): Uint8Array {
-    return new Uint8Array(32).fill(100 + member);
+  codecOf(ring: KeyRing, has: (member: number) => boolean): FrameCodec {
+    return ringCodec(ring, has, { roster: this.roster });
   }
 
   below(limit: number): number {
@@ -189,10 +178,10 @@ export class KeySwarm {
     this.notAwaited = notAwaited;
     const key = newestKey(this.file);
     const heard = this.members.filter(({ index }) => !key.revoked.includes(index));
-    const wrapped = ({ index }: KeyMember) => wrapOffer(nodeKeyWrap, this.kekOf(index), key);
+    const wrapped = ({ index }: KeyMember) => wrapOffer(nodeKeyWrap, kekOf(index), key);
     this.tickets += 1;
     this.rollOver = new RollOver({
-      codec: this.codecOf(this.file, (member) => this.kekOf(member)),
+      codec: this.codecOf(this.file, () => true),
       keyId: key.id,
       offers: new Map(heard.map((member) => [member.index, wrapped(member)])),
       notAwaited: new Set(notAwaited),
@@ -209,7 +198,7 @@ export class KeySwarm {
 
   /** Whatever is answered must be on the disk. */
   noteAnswer(member: KeyMember, { newest, sending }: Keyed): void {
-    const disk = member.disk ?? this.first;
+    const disk = member.disk ?? FIRST;
     if (newestKey(disk).id < newest) this.broken.push(`${member.index} answers before its save`);
     if (disk.sendingId < sending) this.broken.push(`${member.index} switched before its save`);
   }
@@ -240,7 +229,7 @@ export class KeySwarm {
     for (const speaker of this.members) {
       const { sendingId } = speaker.ring;
       for (const { index, disk } of this.members) {
-        const ring = disk ?? this.first;
+        const ring = disk ?? FIRST;
         const keeps = ring.sendingId > sendingId || ring.keys.some(({ id }) => id === sendingId);
         if (!keeps && !gone.includes(index) && !this.notAwaited.includes(index))
           this.broken.push(`${speaker.index} speaks under ${sendingId}, which ${index} has not`);

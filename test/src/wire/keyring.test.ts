@@ -19,6 +19,7 @@ import {
   withKey,
   withoutOlder,
 } from '../../../src/wire/keyring.ts';
+import { bitFlips } from './swarm.ts';
 
 const NAMESPACE = Uint8Array.of(1, 2);
 
@@ -158,11 +159,8 @@ describe('an offer', () => {
   it('is rejected by other members, or if one bit is flipped', () => {
     const wrapped = wrapOffer(nodeKeyWrap, kek, key(2, { revoked: [4] }));
     expect(unwrapOffer(nodeKeyWrap, new Uint8Array(32).fill(4), wrapped)).toBeNull();
-    for (let bit = 0; bit < wrapped.length * 8; bit += 1) {
-      const damaged = wrapped.slice();
-      damaged[bit >> 3]! ^= 1 << (bit & 7);
+    for (const [bit, damaged] of bitFlips(wrapped).entries())
       expect(unwrapOffer(nodeKeyWrap, kek, damaged), `bit ${bit}`).toBeNull();
-    }
     for (let length = 0; length < wrapped.length; length += 1)
       expect(unwrapOffer(nodeKeyWrap, kek, wrapped.subarray(0, length))).toBeNull();
   });

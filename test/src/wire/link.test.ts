@@ -1,17 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
 import type { Hello, Message } from '../../../src/protocol/index.ts';
-import { FrameCodec, MAX_SEQUENCE } from '../../../src/wire/frame.ts';
-import {
-  type KeyRing,
-  namespaceOf,
-  ringOfOne,
-  switchedTo,
-  withKey,
-} from '../../../src/wire/keyring.ts';
+import { type FrameCodec, MAX_SEQUENCE } from '../../../src/wire/frame.ts';
+import { type KeyRing, switchedTo, withKey } from '../../../src/wire/keyring.ts';
 import { Link } from '../../../src/wire/link.ts';
 import { ADMINISTRATOR } from '../../../src/wire/service-frames.ts';
-import { codec, ROSTER } from './swarm.ts';
+import { codec, FIRST, ringCodec } from './swarm.ts';
 
 const ours = codec();
 const CLAIM: Message = { kind: 'claim', epoch: 4 };
@@ -134,16 +127,12 @@ describe('an incoming frame', () => {
 });
 
 describe('keys', () => {
-  const first = new Uint8Array(32).fill(7);
-  const one = ringOfOne(namespaceOf(nodeCrypto, first, 'test', 'hall'), first);
   const second = { id: 2, key: new Uint8Array(32).fill(8), revoked: [], overlapMs: 0 };
-  const both = withKey(one, second);
-  const codecOf = (ring: KeyRing) =>
-    new FrameCodec({ crypto: nodeCrypto, ring, swarm: 'test', zone: 'hall', roster: ROSTER });
+  const both = withKey(FIRST, second);
 
   function watching(ring: KeyRing, self = 0): { link: Link; codec: FrameCodec; heard: string[] } {
     const heard: string[] = [];
-    const mine = codecOf(ring);
+    const mine = ringCodec(ring);
     const created = new Link(mine, self, {
       onKey: (keyId) => heard.push(`key ${keyId}`),
       onUnknownKey: (keyId) => heard.push(`unknown ${keyId}`),
@@ -154,7 +143,7 @@ describe('keys', () => {
 
   it('that peers use are reported as either authenticated or unknown', () => {
     const { link: mine, codec: codecOfMine, heard } = watching(both);
-    const old = watching(one, 1).link.seal(CLAIM)!;
+    const old = watching(FIRST, 1).link.seal(CLAIM)!;
     const ahead = watching(switchedTo(both, 2), 1).link.seal(CLAIM)!;
     mine.receive(old);
     expect(heard).toEqual(['key 1']);
@@ -191,7 +180,7 @@ describe('keys', () => {
 
   it('are accepted from the administrator even in repeated frames', () => {
     const { link: mine } = watching(both);
-    const administrator = codecOf(both);
+    const administrator = ringCodec(both);
     const header = { source: ADMINISTRATOR, boot: 0, sequence: 1 };
     const roll = administrator.seal(header, { kind: 'roll', keyId: 2 })!;
     for (const _ of [1, 2])

@@ -1,4 +1,5 @@
 /** Reports: small, and nothing that was not written by the same rules is read as one. */
+
 import { Encoder } from 'cbor-x';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -22,6 +23,7 @@ import {
   unpackState,
 } from '../../../src/wire/report-fields.ts';
 import { anyCharacter } from '../../support/any-character.ts';
+import { bitFlips } from './swarm.ts';
 
 const ROSTER: Roster = {
   robots: Array.from({ length: 8 }, (_, index) => ({ id: `r${index + 1}`, rank: index + 1 })),
@@ -383,9 +385,7 @@ describe('invalid report bytes', () => {
     for (let length = 0; length < whole.length; length += 1)
       expect(codec.decode(whole.slice(0, length))).toBeNull();
     expect(codec.decode(Uint8Array.of(...whole, 0))).toBeNull();
-    for (let bit = 0; bit < whole.length * 8; bit += 1) {
-      const turned = whole.slice();
-      turned[bit >> 3]! ^= 1 << (bit & 7);
+    for (const turned of bitFlips(whole)) {
       const content = codec.decode(turned);
       // What is still a report is one that somebody could have sent, in its one form.
       if (content) expect([...codec.encode(content)!]).toEqual([...turned]);

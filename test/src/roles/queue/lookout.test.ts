@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { Member, type Message } from '../../../../src/protocol/index.ts';
 import { Lookout } from '../../../../src/roles/queue/lookout.ts';
 import { OverheardQueues } from '../../../../src/roles/queue/overheard-queues.ts';
+import * as msg from '../../protocol/messages.ts';
 import { fence, LAN, settled } from '../../protocol/stage.ts';
 import { MINUTE_MS } from '../decisions/situation.ts';
 import { config } from '../stage.ts';
@@ -47,7 +48,7 @@ class Listener {
   }
 
   exit(counter: number): this {
-    return this.hear(1, { kind: 'exit', pad: 0, fence: fence(5, counter) });
+    return this.hear(1, msg.exit(fence(5, counter)));
   }
 
   outlook(visitMs: number | null, isUrgent = false) {
@@ -56,8 +57,7 @@ class Listener {
   }
 }
 
-const queued = () =>
-  new Listener().admit(5).hear(2, { kind: 'request', pad: 0, epoch: 5, n: 1, urgency: 0 });
+const queued = () => new Listener().admit(5).hear(2, msg.request(5));
 
 test('a turn is timed from its admission to its end, across renewals', () => {
   const listener = new Listener().after(1).admit(5, false).after(2).admit(5).after(28);

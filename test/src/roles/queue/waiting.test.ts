@@ -1,17 +1,17 @@
 /** The WAITING frame, and the one queue that a robot shows to its program and to operators. */
+
 import { describe, expect, test } from 'vitest';
 import { NO_FENCE, requestNumber, type Urgency } from '../../../../src/protocol/index.ts';
+import * as msg from '../../protocol/messages.ts';
 import { fence, LAN } from '../../protocol/stage.ts';
 import { RobotActor } from '../stage.ts';
 
 /** 16 beats for each of three robots. */
 const INTERVAL_MS = 3 * 16 * LAN.beatMs;
 const ENTRY = { pad: 0, fence: fence(5, 100), attempt: 2, isDocked: true } as const;
-const request = (urgency: Urgency = 0) =>
-  ({ kind: 'request', pad: 0, epoch: 5, n: 1, urgency }) as const;
+const request = (urgency: Urgency = 0) => msg.request(5, 1, { urgency });
 const waiting = (...pads: number[]) => ({ kind: 'waiting', pads }) as const;
-const hold = (...asking: number[]) =>
-  ({ kind: 'hold', pad: 0, fence: ENTRY.fence, asking }) as const;
+const hold = (...asking: number[]) => msg.hold(ENTRY.fence, asking);
 
 /** r2 charges on p1 for an hour. */
 function occupy(robot = new RobotActor()): RobotActor {
@@ -24,7 +24,7 @@ const behindR3 = () => occupy().hear(2, request()).body({ batteryPercent: 30 }).
 
 function shown(robot: RobotActor) {
   const { pads, waiting: status } = robot.step({ type: 'tick' }).role.describe();
-  const command = robot.outputs.findLast((output) => output.do === 'body')?.command;
+  const command = robot.all('body').at(-1)?.command;
   return {
     ahead: command?.do === 'wait' ? command.ahead : null,
     queue: pads[0]!.queue,
@@ -64,16 +64,9 @@ describe('ahead, queue and position', () => {
     ['drop a robot that had the token unnoticed', requestNumber(1, 1), ['r2']],
     ['keep a robot whose request the token has yet to serve', 0, ['r2', 'r3']],
   ])('%s', (_title, served, queue) => {
-    const robot = new RobotActor().hear(2, request(3)).hear(2, {
-      kind: 'token',
-      pad: 0,
-      to: 1,
-      toBoot: 1,
-      fence: ENTRY.fence,
-      released: null,
-      lastServed: [0, 0, served],
-      queue: [],
-    });
+    const robot = new RobotActor()
+      .hear(2, request(3))
+      .hear(2, msg.token(ENTRY.fence, { to: 1, lastServed: [0, 0, served] }));
     expect(robot.step({ type: 'tick' }).role.describe().pads[0]!.queue).toEqual(queue);
   });
 
@@ -117,7 +110,7 @@ describe('a waiting robot', () => {
   });
 
   test('names both pads that it has requested', () => {
-    const robot = occupy(new RobotActor({ batteryPercent: 30 }, 2)).hear(1, hold(0));
+    const robot = occupy(new RobotActor({ batteryPercent: 30 }, { pads: 2 })).hear(1, hold(0));
     expect(sent(robot.wait(2000))).toEqual([[0, 1]]);
   });
 });
@@ -129,16 +122,14 @@ test('the occupant does not give way to a critical robot that has canceled', () 
 
 describe('a queue that moves', () => {
   const pass = (robot: RobotActor, from: number, to: number, counter: number, next: number[]) =>
-    robot.hear(from, {
-      kind: 'token',
-      pad: 0,
-      to,
-      toBoot: 1,
-      fence: fence(5, counter),
-      released: fence(5, counter - 1),
-      lastServed: [0, 0, 0],
-      queue: next.map((index) => ({ robot: index, life: 1, urgency: 0, overtaken: 0 })),
-    });
+    robot.hear(
+      from,
+      msg.token(fence(5, counter), {
+        to,
+        released: fence(5, counter - 1),
+        queue: next.map((index) => ({ robot: index, life: 1, urgency: 0, overtaken: 0 })),
+      }),
+    );
   const position = (robot: RobotActor) =>
     (robot.role.describe().waiting as { position: number }).position;
   const passTwice = (gapMs: number) => {

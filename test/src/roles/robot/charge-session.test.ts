@@ -1,6 +1,8 @@
 /** What a robot concludes from a visit: backoffs, alarms, its priority and its rates. */
+
 import { expect, test } from 'vitest';
 import type { BodyReport } from '../../../../src/roles/body.ts';
+import * as msg from '../../protocol/messages.ts';
 import { fence } from '../../protocol/stage.ts';
 import { MINUTE_MS } from '../decisions/situation.ts';
 import { RobotActor } from '../stage.ts';
@@ -44,7 +46,7 @@ test('the backoff after a gauge that did not rise is the time for 5 points', () 
 test('a critical robot whose visit has gained nothing requests with urgency 0 until its gauge moves', () => {
   const robot = RobotActor.charging({ batteryPercent: 7 });
   // r2 takes the token, so the robot has to send a request.
-  finishPhase(robot.hear(1, { kind: 'request', pad: 0, epoch: 5, n: 1, urgency: 0 }));
+  finishPhase(robot.hear(1, msg.request(5)));
   finishPhase(undock(robot));
   expect(robot.take(/> request/).at(-1)).toContain('urgency=0');
   expect(
@@ -66,9 +68,9 @@ test.each([
 
 /** The activities for which the robot saves a rate after its visit. */
 function ratesOf(robot: RobotActor): string[] {
-  const { learned } = undock(robot.body({ batteryPercent: 90 })).outputs.findLast(
-    (output) => output.do === 'remember',
-  )!;
+  const { learned } = undock(robot.body({ batteryPercent: 90 }))
+    .all('remember')
+    .at(-1)!;
   return ['working', 'resting', 'charging'].filter((activity) => activity in learned.pointMs);
 }
 
@@ -103,7 +105,7 @@ test.each([0, 3] as const)(
     for (let n = 1; n <= 3; n += 1) {
       expect(phaseOf(robot)).toBe('charging');
       for (let seconds = 0; seconds < 3600 && phaseOf(robot) === 'charging'; seconds += 5)
-        robot.hear(1, { kind: 'request', pad: 0, epoch: 5, n, urgency }).stay(5000);
+        robot.hear(1, msg.request(5, n, { urgency })).stay(5000);
       finishPhase(undock(robot));
       dock(robot.offerToken(fence(1000 * n, 1)), {});
     }

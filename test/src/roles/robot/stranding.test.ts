@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { fence, LAN } from '../../protocol/stage.ts';
-import { RobotActor } from '../stage.ts';
+import { APPROACH, LEAVE, RobotActor } from '../stage.ts';
 
 const LOST = {
   isStranded: true,
@@ -8,8 +8,6 @@ const LOST = {
   alarmCode: 'navigation-unavailable',
 } as const;
 const BACK = { isStranded: false, reachablePad: undefined, alarm: null } as const;
-const APPROACH = 'body {"do":"approach","pad":0}';
-const LEAVE = 'body {"do":"leave"}';
 
 function strandedOnPad(): RobotActor {
   const robot = RobotActor.charging().body({ batteryPercent: 90 }).body({ place: 'leaving' });
