@@ -11,7 +11,8 @@ export interface TestFile {
 /** Each takes several seconds of CPU time, so a plain `npm test` leaves them to the gate. */
 export const SLOW_UNIT_TESTS: readonly string[] = [
   'bin/keys',
-  '{bin/commands,tools}/{battery-log,flash/sd}',
+  '{bin/commands,tools/plan}/battery-log',
+  '{bin/commands,tools}/flash/sd',
   '{bin/commands,tools}/{compare,explore,replay}/command',
   '{bin/commands,tools}/sim/{command,outcomes,swarm-file}',
   'firmware/member/{dock-doubt,member-settings,queues,redundancy,relearn,restarted-program,simulated-motors,upkeep}',

@@ -155,18 +155,31 @@ export class FakeClock implements Clock {
     throw new Error(`not within a minute: ${what}`);
   }
 
+  /** Lets time pass in small steps until a device has opened, or failed to. */
+  async opened<T>(opening: Promise<T>): Promise<T> {
+    await this.until('it has opened', watch(opening));
+    return opening;
+  }
+
   /** Lets time pass until a promise that waits for a timer has settled. */
   async resolve<T>(promise: Promise<T>): Promise<T> {
-    let isSettled = false;
-    const onSettled = (): void => {
-      isSettled = true;
-    };
-    promise.then(onSettled, onSettled);
-    for (let passedMs = 0; !isSettled && passedMs < MINUTE_MS; passedMs += 50) await this.pass(50);
+    const isSettled = watch(promise);
+    for (let passedMs = 0; !isSettled() && passedMs < MINUTE_MS; passedMs += 50)
+      await this.pass(50);
     return promise;
   }
 
   private nextDueMs(): number {
     return Math.min(...this.timers.values().map(({ dueMs }) => dueMs!));
   }
+}
+
+/** Returns a function that tells whether the promise has settled. */
+export function watch(promise: Promise<unknown>): () => boolean {
+  let isSettled = false;
+  const onSettled = (): void => {
+    isSettled = true;
+  };
+  promise.then(onSettled, onSettled);
+  return () => isSettled;
 }

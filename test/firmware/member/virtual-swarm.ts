@@ -26,7 +26,7 @@ import {
   judge,
   type TraceLine,
 } from '../../integration/processes/judge.ts';
-import { drainPromises, FakeClock } from '../../support/clock.ts';
+import { drainPromises, FakeClock, watch } from '../../support/clock.ts';
 import { SEED } from '../../support/seed.ts';
 import { Machine, type World } from './machine.ts';
 import { MemoryBroker } from './memory-broker.ts';
@@ -206,12 +206,7 @@ export class VirtualSwarm implements World {
 
   /** Lets time pass until a promise that depends on the swarm has settled. */
   async settled<T>(what: string, promise: Promise<T>): Promise<T> {
-    let isSettled = false;
-    const onSettled = () => {
-      isSettled = true;
-    };
-    promise.then(onSettled, onSettled);
-    await this.until(what, () => isSettled);
+    await this.until(what, watch(promise));
     return promise;
   }
 

@@ -24,6 +24,13 @@ function said(rig: ArduinoRig): string[] {
   return messages;
 }
 
+/** What it says within `ms` after a message. */
+function ask(rig: ArduinoRig, message: number[], ms = 20): string[] {
+  rig.send(message);
+  rig.pass(ms);
+  return said(rig);
+}
+
 function withBus(): ArduinoRig {
   const rig = new ArduinoRig();
   rig.send(CONFIG);
@@ -34,24 +41,18 @@ function withBus(): ArduinoRig {
 describe('a device that is absent', () => {
   it('gives an empty reply and a string', () => {
     const rig = withBus();
-    rig.send(read(0x41, 2));
-    rig.pass(20);
-    expect(said(rig)).toMatchInlineSnapshot(`
+    expect(ask(rig, read(0x41, 2))).toMatchInlineSnapshot(`
       [
         "I2C: Too few bytes received",
         "reply 65 2",
       ]
     `);
-    rig.send([0xf0, 0x76, 0x41, 0, 5, 0, 1, 0, 0xf7]);
-    rig.pass(20);
-    expect(said(rig)).toMatchInlineSnapshot(`
+    expect(ask(rig, [0xf0, 0x76, 0x41, 0, 5, 0, 1, 0, 0xf7])).toMatchInlineSnapshot(`
       [
         "I2C: no device answers",
       ]
     `);
-    rig.send([0xf0, 0x76, 0x41, 8, 1, 0, 0xf7]);
-    rig.pass(20);
-    expect(said(rig)).toMatchInlineSnapshot(`
+    expect(ask(rig, [0xf0, 0x76, 0x41, 8, 1, 0, 0xf7])).toMatchInlineSnapshot(`
       [
         "I2C: Too few bytes received",
         "reply 65 0",
@@ -65,9 +66,7 @@ describe('a device that is absent', () => {
     rig.send(read(0x40, 2));
     rig.pass(20);
     rig.arduino.detach(0x40);
-    rig.send(read(0x40, 2));
-    rig.pass(20);
-    expect(said(rig)).toMatchInlineSnapshot(`
+    expect(ask(rig, read(0x40, 2))).toMatchInlineSnapshot(`
       [
         "reply 64 2 1 255",
         "I2C: Too few bytes received",
@@ -82,18 +81,14 @@ describe('a bus with a wire at ground', () => {
     const rig = withBus();
     rig.arduino.attach(0x40, { write: () => {}, read: () => Uint8Array.of(7, 8) });
     rig.arduino.drive('A4', 'low');
-    rig.send(read(0x40, 2));
-    rig.pass(30);
-    expect(said(rig)).toMatchInlineSnapshot(`
+    expect(ask(rig, read(0x40, 2), 30)).toMatchInlineSnapshot(`
       [
         "I2C: the bus is stuck",
         "reply 64 2",
       ]
     `);
     rig.arduino.drive('A4', null);
-    rig.send(read(0x40, 2));
-    rig.pass(30);
-    expect(said(rig)).toEqual(['reply 64 2 7 8']);
+    expect(ask(rig, read(0x40, 2), 30)).toEqual(['reply 64 2 7 8']);
   });
 });
 
@@ -112,9 +107,7 @@ describe('requests', () => {
     rig.pass(20);
     expect(written).toEqual(['05ff', '09']);
     expect(said(rig)).toEqual(['reply 64 0 0 1 2', 'reply 64 9 0']);
-    rig.send(read(0x40, 32));
-    rig.pass(30);
-    expect(said(rig)[0]!.split(' ')).toHaveLength(3 + 32);
+    expect(ask(rig, read(0x40, 32), 30)[0]!.split(' ')).toHaveLength(3 + 32);
   });
 
   it('beyond the limits are refused', () => {
@@ -137,9 +130,7 @@ describe('requests', () => {
   it('are ignored without a bus, and a guarded pin cannot join the bus', () => {
     const rig = new ArduinoRig();
     rig.heard.length = 0;
-    rig.send(read(0x40, 2));
-    rig.pass(20);
-    expect(said(rig)).toEqual([]);
+    expect(ask(rig, read(0x40, 2))).toEqual([]);
     rig.send(say.arm(18, LOW, 2000), CONFIG);
     rig.pass(20);
     expect(said(rig)).toMatchInlineSnapshot(`
@@ -154,8 +145,6 @@ describe('requests', () => {
     const rig = withBus();
     rig.send(say.mode(19, 1), say.level(19, 1));
     expect(rig.arduino.level('A5')).toBe('high');
-    rig.send(read(0x40, 2));
-    rig.pass(20);
-    expect(said(rig)).toEqual([]);
+    expect(ask(rig, read(0x40, 2))).toEqual([]);
   });
 });

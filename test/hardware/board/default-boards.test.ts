@@ -9,6 +9,7 @@ import {
   isShippedBoard,
   shippedBoardFile,
 } from '../../../firmware/settings/default-boards.ts';
+import { PAD_PI, PAD_UNO } from '../pad/boards.ts';
 
 const folder = join(import.meta.dirname, '../../../hardware/boards');
 
@@ -90,33 +91,11 @@ test('robot-pi', () => {
   });
 });
 
-test('pad-uno', () => {
-  expect(read('pad-uno.yaml')).toEqual({
-    role: 'pad',
-    board: {
-      model: 'uno',
-      relay: { pin: 'D8', closed: 'high', feedback: contact('D9'), settleMs: 50 },
-      contact: contact('D2'),
-      current: acs712('A0'),
-      minAmps: 0.05,
-      maxAmps: 3,
-      led: { pin: 'D13', lit: 'high' },
-      deadMan: { kind: 'firmware', timeoutMs: 2000 },
-    },
-  });
-});
-
-test('pad-pi', () => {
-  expect(read('pad-pi.yaml').board).toEqual({
-    model: 'pi',
-    relay: { pin: 'GPIO17', closed: 'high', feedback: contact('GPIO27'), settleMs: 50 },
-    contact: contact('GPIO22'),
-    current: null,
-    minAmps: 0.05,
-    maxAmps: 3,
-    led: { pin: 'GPIO24', lit: 'high' },
-    deadMan: { kind: 'pulse', pin: 'GPIO23', everyMs: 100 },
-  });
+test.each([
+  ['pad-uno', PAD_UNO],
+  ['pad-pi', PAD_PI],
+])('%s', (name, board) => {
+  expect(read(`${name}.yaml`)).toEqual({ role: 'pad', board });
 });
 
 test('every shipped board file is tested here, and names its JSON Schema', () => {

@@ -25,7 +25,7 @@ const open = () => {
       io.setVolts(2, volts);
     }
   };
-  return { time, io, sense: sensor, measure, readings: () => readings };
+  return { time, io, sensor, measure, readings: () => readings };
 };
 
 describe('ampsOf', () => {
@@ -46,13 +46,13 @@ describe('ampsOf', () => {
 });
 
 test('the current is unknown before the first sample', () => {
-  const { sense: sensor } = open();
+  const { sensor } = open();
   expect(sensor.amps()).toBeNull();
   expect(sensor.fault).toBeNull();
 });
 
 test('samples are averaged, and each one triggers a notification', async () => {
-  const { sense: sensor, measure, readings } = open();
+  const { sensor, measure, readings } = open();
   await measure(2.685);
   expect(sensor.amps()).toBeCloseTo(1, 1);
   await measure(3.24, 1);
@@ -65,7 +65,7 @@ test('samples are averaged, and each one triggers a notification', async () => {
 test.each([0, 5])(
   'at %d V it knows nothing at once, and says why when that lasts',
   async (volts) => {
-    const { sense: sensor, measure } = open();
+    const { sensor, measure } = open();
     await measure(2.685);
     await measure(volts, 1);
     expect(sensor.amps()).toBeNull();
@@ -79,7 +79,7 @@ test.each([0, 5])(
 );
 
 test('a sensor that stops delivering samples is a fault', async () => {
-  const { time, sense: sensor, measure } = open();
+  const { time, sensor, measure } = open();
   await measure(2.685);
   await time.pass(2000);
   expect(sensor.amps()).not.toBeNull();
@@ -89,13 +89,13 @@ test('a sensor that stops delivering samples is a fault', async () => {
 });
 
 test('a sensor that never delivers a sample is a fault', async () => {
-  const { time, sense: sensor } = open();
+  const { time, sensor } = open();
   await time.pass(2001);
   expect(sensor.fault).toMatchInlineSnapshot(`"the current sensor at A2 has stopped reporting"`);
 });
 
 test('a closed sensor ignores samples', async () => {
-  const { io, sense: sensor, readings } = open();
+  const { io, sensor, readings } = open();
   sensor.close();
   io.setVolts(2, 3);
   expect(readings()).toBe(0);

@@ -31,11 +31,11 @@ describe('voltage readings through a divider', () => {
         io.setVolts(0, volts);
       }
     };
-    return { time, io, sense: sensor, sample };
+    return { time, io, sensor, sample };
   }
 
   it('are scaled to the battery voltage', async () => {
-    const { sense: sensor, sample, time } = open();
+    const { sensor, sample, time } = open();
     await sample(2.5, 4);
     expect(sensor.volts()).toBeNull();
     await sample(2.5);
@@ -44,7 +44,7 @@ describe('voltage readings through a divider', () => {
   });
 
   it('ignore a single spike', async () => {
-    const { sense: sensor, sample } = open();
+    const { sensor, sample } = open();
     await sample(2.5, 5);
     await sample(0, 2);
     expect(sensor.volts()!.volts).toBeCloseTo(7.5, 1);
@@ -53,7 +53,7 @@ describe('voltage readings through a divider', () => {
   });
 
   it('include each raw sample, so that noise in the lowest bit is visible', async () => {
-    const { sense: sensor, sample } = open();
+    const { sensor, sample } = open();
     await sample(2.5, 5);
     const { raw, volts } = sensor.volts()!;
     await sample(2.505);
@@ -62,7 +62,7 @@ describe('voltage readings through a divider', () => {
   });
 
   it('keep their timestamp when no new sample arrives', async () => {
-    const { sense: sensor, sample, time } = open();
+    const { sensor, sample, time } = open();
     await sample(2.5, 5);
     const { atMs } = sensor.volts()!;
     await time.pass(5000);
@@ -70,7 +70,7 @@ describe('voltage readings through a divider', () => {
   });
 
   it('stop once the sensor is closed', async () => {
-    const { io, sense: sensor } = open();
+    const { io, sensor } = open();
     expect(io.listenerCount('analog-read-0')).toBe(1);
     sensor.close();
     expect(io.listenerCount('analog-read-0')).toBe(0);

@@ -2,7 +2,7 @@
 
 import { mkdir, mkdtemp, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { clockTimer } from '../../../firmware/platform/timer.ts';
 import { openHwmon, SYSTEM_HWMON } from '../../../hardware/drivers/hwmon.ts';
 import { scratchFolder } from '../../support/scratch.ts';
@@ -10,12 +10,6 @@ import { until } from '../../support/until.ts';
 
 const clock = { nowMs: () => performance.now() };
 const scratch = scratchFolder();
-const open: { close(): void }[] = [];
-
-afterEach(() => {
-  for (const sensor of open.splice(0)) sensor.close();
-});
-
 async function chip(
   folder: string,
   entry: string,
@@ -42,8 +36,8 @@ function openAt(folder: string) {
     },
     { ...SYSTEM_HWMON, folder },
   );
-  open.push(sensor);
-  return { sense: sensor, readings: () => readings };
+  onTestFinished(() => sensor.close());
+  return { sensor, readings: () => readings };
 }
 
 describe('an INA219 through the kernel’s hwmon driver', () => {
@@ -51,7 +45,7 @@ describe('an INA219 through the kernel’s hwmon driver', () => {
     const folder = await mkdtemp(join(scratch, 'hwmon-'));
     await chip(folder, 'hwmon0', 'cpu_thermal', '1', '1');
     await chip(folder, 'hwmon1', 'ina219', '7412', '-1250');
-    const { sense: sensor } = openAt(folder);
+    const { sensor } = openAt(folder);
     expect(sensor.volts()).toBeNull();
     await until('a reading', () => sensor.volts() !== null);
     expect(sensor.volts()).toMatchObject({ volts: 7.412, raw: 7_411_998_750 });
@@ -68,7 +62,7 @@ describe('an INA219 through the kernel’s hwmon driver', () => {
   it('is reported as missing, and is found when it appears, even in another folder', async () => {
     const folder = await mkdtemp(join(scratch, 'hwmon-'));
     await chip(folder, 'hwmon0', 'cpu_thermal', '1', '1');
-    const { sense: sensor } = openAt(folder);
+    const { sensor } = openAt(folder);
     await until('a fault', () => sensor.fault !== null);
     expect(sensor.fault?.replace(folder, '<folder>')).toMatchInlineSnapshot(
       `"sensor ina219 not found in <folder>; enable its kernel driver (docs/reference/boards.md)"`,
@@ -87,12 +81,12 @@ describe('an INA219 through the kernel’s hwmon driver', () => {
   it('reports a non-numeric value and a missing folder', async () => {
     const folder = await mkdtemp(join(scratch, 'hwmon-'));
     await chip(folder, 'hwmon0', 'ina219', 'garbage', '0');
-    const first = openAt(folder).sense;
+    const first = openAt(folder).sensor;
     await until('a fault', () => first.fault !== null);
     expect(first.fault?.replace(folder, '<folder>')).toMatchInlineSnapshot(
       `"<folder>/hwmon0 returned an invalid reading"`,
     );
-    const second = openAt(join(folder, 'nowhere')).sense;
+    const second = openAt(join(folder, 'nowhere')).sensor;
     await until('a fault', () => second.fault !== null);
     expect(second.fault?.replace(folder, '<folder>')).toMatchInlineSnapshot(
       `"cannot read <folder>/nowhere (ENOENT); check the wiring of the INA219"`,
@@ -102,7 +96,7 @@ describe('an INA219 through the kernel’s hwmon driver', () => {
   it('is no longer polled once it is closed', async () => {
     const folder = await mkdtemp(join(scratch, 'hwmon-'));
     await chip(folder, 'hwmon0', 'ina219', '7412', '0');
-    const { sense: sensor, readings } = openAt(folder);
+    const { sensor, readings } = openAt(folder);
     await until('a reading', () => readings() > 0);
     sensor.close();
     const before = readings();
@@ -110,7 +104,7 @@ describe('an INA219 through the kernel’s hwmon driver', () => {
     expect(readings()).toBe(before);
 
     const unread = openAt(folder);
-    unread.sense.close();
+    unread.sensor.close();
     await new Promise((resolve) => setTimeout(resolve, 300));
     expect(unread.readings()).toBe(0);
   });

@@ -19,7 +19,7 @@ function open(prepare: (io: FakeI2cIo) => void = () => {}) {
   const sensor = openIna219({ io }, BOARD, ports, () => {
     readings += 1;
   });
-  return { time, io, sense: sensor, readings: () => readings };
+  return { time, io, sensor, readings: () => readings };
 }
 
 /** The bus register: steps of 4 mV above three bits, of which one says that a conversion is ready. */
@@ -34,7 +34,7 @@ function amps(value: number): number {
 
 describe('an INA219 on the bus', () => {
   it('reports the voltage, and the current in both directions', async () => {
-    const { time, io, sense: sensor } = open();
+    const { time, io, sensor } = open();
     expect(sensor.volts()).toBeNull();
     expect(sensor.amps()).toBeNull();
     await time.pass(50);
@@ -57,7 +57,7 @@ describe('an INA219 on the bus', () => {
   });
 
   it('is read about ten times a second, without duplicate readings', async () => {
-    const { time, readings, sense: sensor } = open();
+    const { time, readings, sensor } = open();
     await time.pass(10_000);
     expect(readings()).toBeGreaterThan(70);
     expect(readings()).toBeLessThanOrEqual(100);
@@ -70,7 +70,7 @@ describe('an INA219 on the bus', () => {
   });
 
   it('reflects a change of either register in its raw value', async () => {
-    const { time, io, sense: sensor } = open();
+    const { time, io, sensor } = open();
     await time.pass(200);
     const raw = [sensor.volts()!.raw];
     io.registers.set(0x01, 1);
@@ -89,12 +89,7 @@ describe.each([
   ['makes no answer come at all', 'silent'],
 ] as const)('an absent INA219 that %s', (_how, absent) => {
   it('is told after three tries, within two seconds', async () => {
-    const {
-      time,
-      io,
-      sense: sensor,
-      readings,
-    } = open((fresh) => {
+    const { time, io, sensor, readings } = open((fresh) => {
       fresh.absent = absent;
     });
     await time.pass(300);
@@ -109,7 +104,7 @@ describe.each([
   });
 
   it('is reported if it disappears while in use, and is read again when it returns', async () => {
-    const { time, io, sense: sensor } = open();
+    const { time, io, sensor } = open();
     await time.pass(1000);
     expect(sensor.volts()).not.toBeNull();
     io.absent = absent;
@@ -124,7 +119,7 @@ describe.each([
   });
 
   it('causes no fault if it misses one reply', async () => {
-    const { time, io, sense: sensor } = open();
+    const { time, io, sensor } = open();
     await time.pass(1000);
     io.absent = absent;
     await time.pass(110);
@@ -137,7 +132,7 @@ describe.each([
 
 describe('late replies', () => {
   it('are not matched to another request', async () => {
-    const { time, io, sense: sensor, readings } = open();
+    const { time, io, sensor, readings } = open();
     await time.pass(1000);
     // The bus says 7.4 V late; meanwhile the battery is at 6.4 V.
     io.delayMs = 450;
@@ -153,7 +148,7 @@ describe('late replies', () => {
   });
 
   it('are not matched to another request on a board without i2cStop', async () => {
-    const { time, io, sense: sensor, readings } = open();
+    const { time, io, sensor, readings } = open();
     Object.assign(io, { i2cStop: undefined });
     await time.pass(1000);
     io.delayMs = 450;
@@ -172,7 +167,7 @@ describe('late replies', () => {
   });
 
   it('do not cause listeners to accumulate', async () => {
-    const { time, io, sense: sensor } = open();
+    const { time, io, sensor } = open();
     io.delayMs = 700;
     await time.pass(30_000);
     expect(sensor.fault).toMatch(ABSENT);
@@ -182,7 +177,7 @@ describe('late replies', () => {
 
 describe('closing', () => {
   it('leaves no timer, and ignores later replies', async () => {
-    const { time, sense: sensor, readings } = open();
+    const { time, sensor, readings } = open();
     await time.pass(1000);
     sensor.close();
     const before = readings();

@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import type { DriveBoard, MotorBoard } from '../../../hardware/board/board.ts';
 import { guardedMotorPins, openDrive } from '../../../hardware/drivers/drive.ts';
 import { openMotor } from '../../../hardware/drivers/motor.ts';
@@ -11,128 +11,111 @@ const SWITCHED: MotorBoard = { pwm: null, direction: 'D4', brake: 'D3', reversed
 
 async function board() {
   const io = new FakeIo();
-  const ready = await new Promise<ReturnType<typeof makeBoard>>((resolve, reject) => {
-    const made = makeBoard(
-      io,
-      () => resolve(made),
-      (text) => reject(new Error(text)),
-    );
-  });
-  return { io, live: { board: ready, io }, end: () => disposeBoard(ready) };
+  const { promise, resolve, reject } = Promise.withResolvers<void>();
+  const made = makeBoard(io, () => resolve(), reject);
+  onTestFinished(() => disposeBoard(made));
+  await promise;
+  return { io, live: { board: made, io } };
 }
 
-async function withMotor(
-  motor: MotorBoard,
-  percent: number,
-  check: (motor: ReturnType<typeof openMotor>, io: FakeIo) => void,
-): Promise<void> {
-  const { io, live, end } = await board();
-  check(openMotor(live, motor, percent), io);
-  end();
+async function open(settings: MotorBoard, percent = 60) {
+  const { io, live } = await board();
+  return { io, motor: openMotor(live, settings, percent) };
 }
 
 describe('a motor with a PWM pin', () => {
   it('turns forward and backward at its speed, and stops', async () => {
-    await withMotor(PULSED, 60, (motor, io) => {
-      expect([io.duty(5), io.level(4)]).toEqual([0, 'high']);
-      motor.forward();
-      expect([io.duty(5), io.level(4)]).toEqual([0.6, 'high']);
-      motor.backward();
-      expect([io.duty(5), io.level(4)]).toEqual([0.6, 'low']);
-      motor.off();
-      expect(io.duty(5)).toBe(0);
-    });
+    const { motor, io } = await open(PULSED);
+    expect([io.duty(5), io.level(4)]).toEqual([0, 'high']);
+    motor.forward();
+    expect([io.duty(5), io.level(4)]).toEqual([0.6, 'high']);
+    motor.backward();
+    expect([io.duty(5), io.level(4)]).toEqual([0.6, 'low']);
+    motor.off();
+    expect(io.duty(5)).toBe(0);
   });
 
   it.each([1, 5, 11, 100])('turns at %i percent too', async (percent) => {
-    await withMotor(PULSED, percent, (motor, io) => {
-      motor.forward();
-      expect(io.duty(5)).toBeCloseTo(percent / 100, 2);
-      expect(io.duty(5)).toBeGreaterThan(0);
-    });
+    const { motor, io } = await open(PULSED, percent);
+    motor.forward();
+    expect(io.duty(5)).toBeCloseTo(percent / 100, 2);
+    expect(io.duty(5)).toBeGreaterThan(0);
   });
 
   it('stands still while its direction changes', async () => {
-    await withMotor(PULSED, 60, (motor, io) => {
-      motor.forward();
-      let dutyAtChange: number | null = null;
-      io.onPin = (pin) => {
-        if (pin === 4) dutyAtChange = io.duty(5);
-      };
-      motor.backward();
-      expect(dutyAtChange).toBe(0);
-    });
+    const { motor, io } = await open(PULSED);
+    motor.forward();
+    let dutyAtChange: number | null = null;
+    io.onPin = (pin) => {
+      if (pin === 4) dutyAtChange = io.duty(5);
+    };
+    motor.backward();
+    expect(dutyAtChange).toBe(0);
   });
 
   it('drives a second direction pin as the complement of the first', async () => {
-    await withMotor(BOTH, 60, (motor, io) => {
-      motor.forward();
-      expect([io.level(4), io.level(3), io.duty(5)]).toEqual(['high', 'low', 0.6]);
-      motor.backward();
-      expect([io.level(4), io.level(3), io.duty(5)]).toEqual(['low', 'high', 0.6]);
-      motor.off();
-      expect(io.duty(5)).toBe(0);
-    });
+    const { motor, io } = await open(BOTH);
+    motor.forward();
+    expect([io.level(4), io.level(3), io.duty(5)]).toEqual(['high', 'low', 0.6]);
+    motor.backward();
+    expect([io.level(4), io.level(3), io.duty(5)]).toEqual(['low', 'high', 0.6]);
+    motor.off();
+    expect(io.duty(5)).toBe(0);
   });
 
   it('turns the opposite way if it is mounted in reverse', async () => {
-    await withMotor({ ...PULSED, reversed: true }, 60, (motor, io) => {
-      motor.forward();
-      expect([io.duty(5), io.level(4)]).toEqual([0.6, 'low']);
-      motor.backward();
-      expect([io.duty(5), io.level(4)]).toEqual([0.6, 'high']);
-    });
+    const { motor, io } = await open({ ...PULSED, reversed: true });
+    motor.forward();
+    expect([io.duty(5), io.level(4)]).toEqual([0.6, 'low']);
+    motor.backward();
+    expect([io.duty(5), io.level(4)]).toEqual([0.6, 'high']);
   });
 
   it('rewrites its pins on every command, since their actual state may differ', async () => {
-    await withMotor(PULSED, 60, (motor, io) => {
-      motor.off();
-      io.writes.length = 0;
-      motor.off();
-      expect(io.writes).toContainEqual({ pin: 5, value: 0 });
-      motor.forward();
-      io.writes.length = 0;
-      motor.forward();
-      expect(io.writes).toContainEqual({ pin: 5, value: 153 });
-    });
+    const { motor, io } = await open(PULSED);
+    motor.off();
+    io.writes.length = 0;
+    motor.off();
+    expect(io.writes).toContainEqual({ pin: 5, value: 0 });
+    motor.forward();
+    io.writes.length = 0;
+    motor.forward();
+    expect(io.writes).toContainEqual({ pin: 5, value: 153 });
   });
 });
 
 describe('a motor without PWM', () => {
   it('turns forward, backward, and stops', async () => {
-    await withMotor(SWITCHED, 60, (motor, io) => {
-      const pins = () => [io.level(4), io.level(3)];
-      expect(pins()).toEqual(['low', 'low']);
-      motor.forward();
-      expect(pins()).toEqual(['high', 'low']);
-      motor.backward();
-      expect(pins()).toEqual(['low', 'high']);
-      motor.off();
-      expect(pins()).toEqual(['low', 'low']);
-    });
+    const { motor, io } = await open(SWITCHED);
+    const pins = () => [io.level(4), io.level(3)];
+    expect(pins()).toEqual(['low', 'low']);
+    motor.forward();
+    expect(pins()).toEqual(['high', 'low']);
+    motor.backward();
+    expect(pins()).toEqual(['low', 'high']);
+    motor.off();
+    expect(pins()).toEqual(['low', 'low']);
   });
 
   it('never has both pins high, even briefly', async () => {
-    await withMotor(SWITCHED, 60, (motor, io) => {
-      let bothHigh = false;
-      io.onPin = () => {
-        bothHigh ||= io.level(4) === 'high' && io.level(3) === 'high';
-      };
-      for (const act of [motor.forward, motor.backward, motor.forward, motor.off, motor.backward]) {
-        act();
-      }
-      expect(bothHigh).toBe(false);
-    });
+    const { motor, io } = await open(SWITCHED);
+    let bothHigh = false;
+    io.onPin = () => {
+      bothHigh ||= io.level(4) === 'high' && io.level(3) === 'high';
+    };
+    for (const act of [motor.forward, motor.backward, motor.forward, motor.off, motor.backward]) {
+      act();
+    }
+    expect(bothHigh).toBe(false);
   });
 
   it('needs both pins', async () => {
-    const { live, end } = await board();
+    const { live } = await board();
     expect(() =>
       openMotor(live, { ...SWITCHED, brake: null }, 60),
     ).toThrowErrorMatchingInlineSnapshot(
       `[Error: the motor at D4 has no pwm pin, so it requires a brake pin to stop]`,
     );
-    end();
   });
 });
 
@@ -149,7 +132,7 @@ describe('both motors', () => {
   };
 
   it('drive in the same direction, according to how each is mounted', async () => {
-    const { io, live, end } = await board();
+    const { io, live } = await board();
     const motors = openDrive(live, drive);
     expect([io.duty(5), io.duty(6)]).toEqual([0, 0]);
     motors.set('forward');
@@ -159,7 +142,6 @@ describe('both motors', () => {
     expect([io.level(4), io.level(7)]).toEqual(['low', 'high']);
     motors.set('off');
     expect([io.duty(5), io.duty(6)]).toEqual([0, 0]);
-    end();
   });
 
   it('have the pins that power them guarded by the dead-man switch', () => {

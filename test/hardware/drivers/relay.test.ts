@@ -12,10 +12,8 @@ const BOARD: RelayBoard = {
   settleMs: 50,
 };
 
-const open = async (board: RelayBoard = BOARD, prepare: (io: FakeIo) => void = () => {}) => {
+const open = async (board: RelayBoard = BOARD, io = new FakeIo()) => {
   const time = new FakeClock();
-  const io = new FakeIo();
-  prepare(io);
   const live = makeBoard(
     io,
     () => {},
@@ -137,7 +135,9 @@ describe('feedback', () => {
   });
 
   test('that is closed from the start means a welded relay', async () => {
-    const { relay, time } = await open(BOARD, (io) => io.drive(9, 'low'));
+    const io = new FakeIo();
+    io.drive(9, 'low');
+    const { relay, time } = await open(BOARD, io);
     await time.pass(100);
     expect(relay.fault).toBe('welded');
   });
@@ -166,22 +166,10 @@ describe('a board on a slow connection', () => {
     }
   }
 
-  const slow = async () => {
-    const time = new FakeClock();
-    const io = new SlowIo();
-    const live = makeBoard(
-      io,
-      () => {},
-      (text) => expect.fail(text),
-    );
-    await time.flush();
-    const ports = { clock: time, makeTimer: time.makeTimer };
-    return { time, io, relay: openRelay({ board: live, io }, BOARD, ports, () => {}) };
-  };
-
   /** Open, seen to be, and then closed. */
   const closed = async () => {
-    const stage = await slow();
+    const io = new SlowIo();
+    const stage = { ...(await open(BOARD, io)), io };
     stage.io.answer();
     await stage.time.pass(50);
     stage.io.answer();

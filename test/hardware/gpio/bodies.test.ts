@@ -8,8 +8,9 @@ import type { PadBoard } from '../../../hardware/board/board.ts';
 import { bodyContract } from '../../contracts/body.ts';
 import { padBodyContract } from '../../contracts/pad-body.ts';
 import { PAD_PI } from '../pad/boards.ts';
+import { bodyOnStage, shippedBoard } from '../robot/stage.ts';
+import { openGpioWorld } from './open-world.ts';
 import { type GpioPad, openGpioPad, RELAY } from './pad-stage.ts';
-import { RobotOnGpio } from './robot-stage.ts';
 
 const pads: GpioPad[] = [];
 async function openPad(...args: Parameters<typeof openGpioPad>): Promise<GpioPad> {
@@ -34,8 +35,9 @@ padBodyContract('a pad on the pins of a Raspberry Pi', openPad, { relay: true })
 bodyContract(
   'a robot on the pins of a Raspberry Pi',
   async (batteryPercent) => {
-    const stage = await RobotOnGpio.open(batteryPercent);
-    return stage.underTest;
+    const [gpio, board] = [await openGpioWorld(), shippedBoard('robot-pi')];
+    // At this speed, a charge takes seconds.
+    return bodyOnStage({ wire: 'GPIO', gpio, board, batteryPercent, speed: 120 });
   },
   // Time is virtual, so this limit only ends a hang. A busy emulated ARM needs over two minutes.
   { gainPercent: 5, lossPercent: 2, timeoutMs: 480_000 },
@@ -45,7 +47,7 @@ bodyContract(
 async function flow(pad: GpioPad, forMs: number): Promise<void> {
   pad.hands.setContact(true);
   await pad.pass(300);
-  pad.body.command({ do: 'power', on: true, untilMs: pad.time.nowMs() + forMs });
+  pad.on(forMs);
   await pad.pass(300);
 }
 
@@ -108,7 +110,7 @@ describe('a pin that another process holds', () => {
   test('is a fault that names the pin, and clears when the pin is released', async () => {
     const pad = await openPad(PAD_PI, (gpio) => gpio.occupy(22));
     expect(pad.body.report().fault).toMatch(/GPIO22.*gpioinfo/);
-    pad.body.command({ do: 'power', on: true, untilMs: pad.time.nowMs() + 60_000 });
+    pad.on(60_000);
     await pad.pass(1000);
     expect(pad.hands.relayChanges.filter(({ closed }) => closed)).toEqual([]);
     pad.body.command({ do: 'power', on: false });

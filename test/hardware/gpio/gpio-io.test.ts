@@ -1,22 +1,16 @@
 import five from 'johnny-five';
-import { afterEach, describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import type { Level } from '../../../hardware/board/board.ts';
 import { GpioIo } from '../../../hardware/gpio/gpio-io.ts';
 import { FakeClock } from '../../support/clock.ts';
 import { openGpioWorld } from './open-world.ts';
-import type { GpioWorld } from './world.ts';
 
 const RELAY = 17;
 const CONTACT = 22;
 
-const worlds: GpioWorld[] = [];
-afterEach(() => {
-  for (const world of worlds.splice(0)) world.dispose();
-});
-
 async function stage() {
   const gpiox = await openGpioWorld();
-  worlds.push(gpiox);
+  onTestFinished(() => gpiox.dispose());
   const time = new FakeClock();
   const errors: string[] = [];
   const exits: (() => void)[] = [];
@@ -33,6 +27,15 @@ async function stage() {
   });
   io.on('trouble', (text: string) => errors.push(text));
   return { gpiox, time, io, troubles: errors, exits, changes };
+}
+
+/** The contact is an input with a pull-up, whose levels go to `seen`. */
+async function reading() {
+  const parts = await stage();
+  const seen: number[] = [];
+  parts.io.pinMode(CONTACT, parts.io.MODES.PULLUP);
+  parts.io.digitalRead(CONTACT, (value) => seen.push(value));
+  return { ...parts, seen };
 }
 
 async function withBoard() {
@@ -182,10 +185,7 @@ describe('inputs', () => {
   });
 
   test('a change whose edge is lost is found within 50 ms', async () => {
-    const { io, gpiox, time } = await stage();
-    const seen: number[] = [];
-    io.pinMode(CONTACT, io.MODES.PULLUP);
-    io.digitalRead(CONTACT, (value) => seen.push(value));
+    const { gpiox, time, seen } = await reading();
     await time.pass(12);
     gpiox.loseEdges();
     gpiox.drive(CONTACT, 'low');
@@ -195,10 +195,7 @@ describe('inputs', () => {
   });
 
   test('the last report of a bouncing contact has its final level', async () => {
-    const { io, gpiox, time } = await stage();
-    const seen: number[] = [];
-    io.pinMode(CONTACT, io.MODES.PULLUP);
-    io.digitalRead(CONTACT, (value) => seen.push(value));
+    const { gpiox, time, seen } = await reading();
     await time.pass(12);
     for (const level of ['low', null, 'low', null, 'low'] as const) gpiox.drive(CONTACT, level);
     await gpiox.arrived();
@@ -207,10 +204,7 @@ describe('inputs', () => {
   });
 
   test('an edge that comes after close() wakes nothing', async () => {
-    const { io, gpiox, time } = await stage();
-    const seen: number[] = [];
-    io.pinMode(CONTACT, io.MODES.PULLUP);
-    io.digitalRead(CONTACT, (value) => seen.push(value));
+    const { io, gpiox, time, seen } = await reading();
     await time.pass(12);
     gpiox.drive(CONTACT, 'low');
     await io.close();
@@ -323,10 +317,7 @@ describe('trouble', () => {
   });
 
   test('a pin that becomes unreadable is reported', async () => {
-    const { io, gpiox, time, troubles: errors } = await stage();
-    const seen: number[] = [];
-    io.pinMode(CONTACT, io.MODES.PULLUP);
-    io.digitalRead(CONTACT, (value) => seen.push(value));
+    const { gpiox, time, troubles: errors, seen } = await reading();
     await time.pass(20);
     gpiox.breakReads(CONTACT);
     await time.pass(100);

@@ -1,12 +1,7 @@
 /** A link to a fake Arduino on time that is moved by hand, and everything that it tells. */
 
-import { expect } from 'vitest';
-import type {
-  BoardLink,
-  DeadManState,
-  LinkPlan,
-  LiveBoard,
-} from '../../../hardware/link/board-link.ts';
+import { expect, onTestFinished } from 'vitest';
+import type { DeadManState, LinkPlan, LiveBoard } from '../../../hardware/link/board-link.ts';
 import { openBoardLink } from '../../../hardware/link/open.ts';
 import { FakeClock } from '../../support/clock.ts';
 import { FakeArduino, type FakeArduinoOptions, ROOST } from '../fake-arduino.ts';
@@ -21,22 +16,13 @@ export const GUARDED: LinkPlan = {
 
 export const UNGUARDED: LinkPlan = { model: 'uno', deadMan: { kind: 'none' }, guarded: [] };
 
-interface Stage {
-  readonly time: FakeClock;
-  readonly arduino: FakeArduino;
-  readonly link: BoardLink;
-  readonly ups: LiveBoard[];
-  readonly downs: string[];
-  readonly trips: DeadManState[];
-  readonly notices: string[];
-  up(): Promise<LiveBoard>;
-}
+type Stage = Awaited<ReturnType<typeof openStage>>;
 
 export async function openStage(
   plan: LinkPlan = GUARDED,
   options: FakeArduinoOptions = ROOST,
   prepare: (arduino: FakeArduino) => void = () => {},
-): Promise<Stage> {
+) {
   const time = FakeClock.withoutIo();
   const arduino = new FakeArduino(time, options);
   prepare(arduino);
@@ -67,29 +53,27 @@ export async function openStage(
     downs,
     trips,
     notices,
-    async up() {
+    async up(): Promise<LiveBoard> {
       await time.until('the board is up', () => link.live !== null);
       return link.live!;
     },
   };
 }
 
-/** Closes the link afterwards, and finds out whether it has left anything. */
-export const withStage = async (
-  run: (stage: Stage) => Promise<void>,
-  ...options: Parameters<typeof openStage>
-) => {
+/** Closes the link when the test ends, and checks that it leaves no timer. */
+export async function openLink(...options: Parameters<typeof openStage>): Promise<Stage> {
   const stage = await openStage(...options);
-  try {
-    await run(stage);
-  } finally {
-    const closed = stage.link.close();
-    await stage.time.pass(1500);
-    await closed;
+  onTestFinished(async () => {
+    await Promise.all([stage.link.close(), stage.time.pass(1500)]);
     stage.arduino.off();
     expect(stage.time.pending, 'timers that are left').toBe(0);
-  }
-};
+  });
+  return stage;
+}
+
+/** Its board answers nothing until `hang(false)`. */
+export const openHungLink = (): Promise<Stage> =>
+  openLink(GUARDED, ROOST, (arduino) => arduino.hang());
 
 /** The message with which the relay of GUARDED is armed. */
 export const ARM = 'f00b010800500ff7';

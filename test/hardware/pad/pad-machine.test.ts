@@ -10,6 +10,9 @@ const flowing = (untilMs = 1_000_000) => {
   return stage;
 };
 
+const TRIPPED =
+  "the board's dead-man switch cut the power because Roost froze or the connection was too slow";
+
 describe('before the board is up', () => {
   test('there is a fault, and a command does nothing', () => {
     const stage = new MachineStage();
@@ -138,9 +141,7 @@ describe('the dead-man', () => {
     stage.nowMs += 2000;
     stage.see({});
     expect(stage.isClosed).toBe(false);
-    expect(stage.machine.report().fault).toMatchInlineSnapshot(
-      `"the board's dead-man switch cut the power because Roost froze or the connection was too slow"`,
-    );
+    expect(stage.machine.report().fault).toBe(TRIPPED);
   });
 
   test('power stays on just before the grant expires', () => {
@@ -156,9 +157,7 @@ describe('the dead-man', () => {
     stage.trip();
     stage.see({ tripped: true });
     stage.pass(60_000);
-    expect(stage.machine.report().fault).toMatchInlineSnapshot(
-      `"the board's dead-man switch cut the power because Roost froze or the connection was too slow"`,
-    );
+    expect(stage.machine.report().fault).toBe(TRIPPED);
     stage.see({ tripped: false });
     stage.pass(999);
     expect(stage.isClosed).toBe(false);

@@ -4,7 +4,7 @@ import type { Level, PadBoard } from '../../../hardware/board/board.ts';
 import { openPadBody } from '../../../hardware/pad-body.ts';
 import { Arduino } from '../../../sim/emulators/board/mcu/arduino.ts';
 import { firmwareHex } from '../../../sim/emulators/board/mcu/firmware.ts';
-import type { PadCommand, PadReport } from '../../../src/roles/body.ts';
+import type { PadReport } from '../../../src/roles/body.ts';
 import type { PadBody } from '../../../src/runtime/ports.ts';
 import type { PadHands, PadUnderTest } from '../../contracts/pad-body.ts';
 import { type EmulatedPort, emulatedPort } from '../../sim/emulators/board/mcu/port.ts';
@@ -79,7 +79,7 @@ export class PadWorld implements PadHands {
   }
 }
 
-interface PadStage extends PadUnderTest {
+export interface PadStage extends PadUnderTest {
   readonly hands: PadWorld;
   readonly time: FakeClock;
   readonly notices: readonly string[];
@@ -160,36 +160,26 @@ export async function openEmulatedPad(board: PadBoard = PAD_UNO): Promise<Emulat
   return { ...stage, arduino, port: port! };
 }
 
-async function openOn(
+export async function openOn(
   time: FakeClock,
   world: PadWorld,
   open: (ports: Parameters<typeof openPadBody>[2]) => Promise<PadBody>,
 ): Promise<PadStage> {
   const reports: PadReport[] = [];
   const notices: string[] = [];
-  let body: PadBody | null = null;
-  void open({
-    clock: time,
-    makeTimer: time.makeTimer,
-    onReport: (report) => reports.push(report),
-    onNotice: (text) => notices.push(text),
-  }).then((opened) => {
-    body = opened;
-  });
-  await time.until('the body is open', () => body !== null);
+  const onReport = (report: PadReport) => reports.push(report);
+  const onNotice = (text: string) => notices.push(text);
+  const body = await time.opened(
+    open({ clock: time, makeTimer: time.makeTimer, onReport, onNotice }),
+  );
   return {
-    body: body!,
+    body,
     clock: time,
     reports,
     notices,
     hands: world,
     time,
     pass: (ms) => time.pass(ms),
-    on: (forMs) => command(body!, time, forMs),
+    on: (forMs) => body.command({ do: 'power', on: true, untilMs: time.nowMs() + forMs }),
   };
-}
-
-function command(body: PadBody, time: FakeClock, forMs: number): void {
-  const power: PadCommand = { do: 'power', on: true, untilMs: time.nowMs() + forMs };
-  body.command(power);
 }

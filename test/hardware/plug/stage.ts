@@ -82,14 +82,10 @@ export async function plugOnStage(
       },
     },
   );
-  let isOpen = false;
-  opened.then(() => {
-    isOpen = true;
-  });
-  await time.until('the pad is open', () => isOpen);
+  const body = await time.opened(opened);
   const hears = listener!;
   return {
-    body: await opened,
+    body,
     clock: time,
     time,
     reports,

@@ -5,12 +5,13 @@
  */
 
 import { readFileSync } from 'node:fs';
+import { onTestFinished } from 'vitest';
 import { parse } from 'yaml';
 import type { RobotBoard } from '../../../hardware/board/board.ts';
 import { robotBoardOf } from '../../../hardware/board/complete.ts';
 import { robotBoardSchema } from '../../../hardware/board/schema.ts';
 import type { HwmonFiles } from '../../../hardware/drivers/hwmon.ts';
-import { GpioIo } from '../../../hardware/gpio/gpio-io.ts';
+import { openGpio } from '../../../hardware/link/gpio.ts';
 import { devicePin } from '../../../hardware/link/pins.ts';
 import { openRobotBody } from '../../../hardware/robot-body.ts';
 import { Stage as BoardStage } from '../../../sim/emulators/board/emulator.ts';
@@ -21,16 +22,17 @@ import type { Change } from '../../../sim/emulators/board/physics/world.ts';
 import { type EmulatorSetup, makeEmulatorSetup } from '../../../sim/emulators/board/setup.ts';
 import type { VirtualBoard } from '../../../sim/emulators/board/virtual-board.ts';
 import type { RobotWiring } from '../../../sim/emulators/board/wiring/robot-wiring.ts';
+import { RandomStream } from '../../../sim/world/random-stream.ts';
 import type { BodyReport } from '../../../src/roles/body.ts';
-import type { Body } from '../../../src/runtime/ports.ts';
+import type { Body, Timer } from '../../../src/runtime/ports.ts';
 import type { BodyUnderTest } from '../../contracts/body.ts';
 import { type EmulatedPort, emulatedPort } from '../../sim/emulators/board/mcu/port.ts';
 import { FakeClock } from '../../support/clock.ts';
 import { FakeIo } from '../fake-io.ts';
 import { FakeGpiox } from '../gpio/fake-gpiox.ts';
+import { clockOf, type GpioWorld } from '../gpio/world.ts';
 
-// The link loads these when it is opened, which takes time of the machine, and time by hand would run away.
-await import('../../../hardware/link/gpio-link.ts');
+// The link loads it when it is opened, which takes real time, while virtual time flies.
 await import('../../../hardware/link/firmata-link.ts');
 
 type Wire = 'fake io' | 'GPIO' | 'StandardFirmata' | 'RoostFirmata';
@@ -44,6 +46,8 @@ export interface StageOptions {
   readonly driveMs?: number;
   /** Other robots, which have no board and are put somewhere by hand. */
   readonly others?: readonly string[];
+  /** The pins of the wire `GPIO`, if the test runs on the real package too (gpio/open-world.ts). */
+  readonly gpio?: GpioWorld;
   /** Before the body is opened. */
   readonly prepare?: (stage: RobotStage) => void;
 }
@@ -58,7 +62,7 @@ export function shippedBoard(name: string): RobotBoard {
 }
 
 export class RobotStage {
-  readonly time = FakeClock.withoutIo();
+  readonly time: FakeClock;
   readonly roster: EmulatorSetup;
   readonly robot: Robot;
   readonly reports: BodyReport[] = [];
@@ -69,13 +73,21 @@ export class RobotStage {
   isLit = false;
   body: Body | null = null;
   isPlugged = true;
-  private readonly options: Required<Omit<StageOptions, 'prepare'>>;
-  readonly gpio = new FakeGpiox();
-  private readonly ticker = this.time.makeTimer(() => this.tick());
+  private readonly options: Required<Omit<StageOptions, 'prepare' | 'gpio'>>;
+  readonly gpio: GpioWorld;
+  private readonly ticker: Timer;
+  private readonly tickMs: number;
+  private readonly noise: RandomStream | undefined;
   private readonly boards: BoardStage;
   private port: EmulatedPort | null = null;
 
-  private constructor(options: StageOptions) {
+  private constructor({ gpio, ...options }: StageOptions) {
+    this.gpio = gpio ?? new FakeGpiox();
+    this.time = gpio ? clockOf(gpio) : FakeClock.withoutIo();
+    this.ticker = this.time.makeTimer(() => this.tick());
+    // Each tick of a real chip takes real time.
+    this.tickMs = gpio ? 2 * TICK_MS : TICK_MS;
+    this.noise = gpio && new RandomStream(1, 'the INA219');
     this.options = {
       wire: 'fake io',
       board: shippedBoard('robot-uno'),
@@ -181,6 +193,11 @@ export class RobotStage {
     await this.at('docked');
   }
 
+  async leave(withinMs?: number): Promise<void> {
+    this.openBodyOrFail.command({ do: 'leave' });
+    await this.at('away', withinMs);
+  }
+
   /** The cable is pulled: no line and no power. */
   unplug(): void {
     this.isPlugged = false;
@@ -215,6 +232,9 @@ export class RobotStage {
     await this.openBodyOrFail.close();
     this.ticker.set(null);
     if (this.time.pending !== 0) throw new Error(`${this.time.pending} alarms are left`);
+    const { open } = this.gpio;
+    this.gpio.dispose();
+    if (open.length > 0) throw new Error(`pins are left: ${open.join(', ')}`);
   }
 
   private async openBody(): Promise<void> {
@@ -248,16 +268,18 @@ export class RobotStage {
     const nowMs = this.time.nowMs();
     if (this.isEmulated) this.boards.advance(nowMs);
     else this.feelWorld(nowMs);
-    this.ticker.set(nowMs + TICK_MS);
+    this.ticker.set(nowMs + this.tickMs);
   }
 
   private get isEmulated(): boolean {
     return this.options.wire === 'StandardFirmata' || this.options.wire === 'RoostFirmata';
   }
 
-  private openGpioPlugin(): GpioIo {
-    const { makeTimer } = this.time;
-    return new GpioIo({ binding: this.gpio, clock: this.time, makeTimer, atExit: () => () => {} });
+  private openGpioPlugin(): ReturnType<typeof openGpio> {
+    return openGpio(
+      { clock: this.time, makeTimer: this.time.makeTimer },
+      async () => this.gpio.binding,
+    );
   }
 
   /** An INA219 that the kernel reads. */
@@ -268,7 +290,9 @@ export class RobotStage {
       read: async (path) => {
         const { volts, batteryAmps } = this.robot.flow(this.roster.world.nowMs);
         if (path.endsWith('/name')) return 'ina219';
-        return String(Math.round(1000 * (path.endsWith('in1_input') ? volts : batteryAmps)));
+        // The last bits of an INA219 are never at rest.
+        const [value, noise] = path.endsWith('in1_input') ? [volts, 0.006] : [batteryAmps, 0.002];
+        return String(Math.round(1000 * (value + (this.noise?.between(-noise, noise) ?? 0))));
       },
     };
   }
@@ -294,16 +318,11 @@ export class RobotStage {
   private feelPins(): void {
     const nowMs = this.time.nowMs();
     this.roster.world.advance(nowMs);
-    this.wiring.outputs(
-      {
-        level: (pin) =>
-          this.options.wire === 'GPIO'
-            ? this.gpio.level(devicePin(pin))
-            : this.io.level(devicePin(pin)),
-        duty: (pin) => this.io.duty(devicePin(pin)),
-      },
-      nowMs,
-    );
+    const isGpio = this.options.wire === 'GPIO';
+    const level = (pin: string) => (isGpio ? this.gpio : this.io).level(devicePin(pin));
+    const duty = (pin: string) =>
+      isGpio ? Number(level(pin) === 'high') : this.io.duty(devicePin(pin));
+    this.wiring.outputs({ level, duty }, nowMs);
   }
 
   private get wiring(): RobotWiring {
@@ -325,16 +344,11 @@ export async function bodyOnStage(options: StageOptions): Promise<BodyUnderTest>
   };
 }
 
-export async function withRobot(
-  options: StageOptions,
-  run: (stage: RobotStage) => Promise<void>,
-): Promise<void> {
+/** A stage that ends with its test. */
+export async function openRobot(options: StageOptions = {}): Promise<RobotStage> {
   const stage = await RobotStage.open(options);
-  try {
-    await run(stage);
-  } finally {
-    await stage.end();
-  }
+  onTestFinished(() => stage.end());
+  return stage;
 }
 
 export const faulty = (stage: RobotStage): Promise<void> =>

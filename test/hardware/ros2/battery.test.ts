@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { BatteryReader } from '../../../hardware/ros2/battery-reader.ts';
 import { SEED } from '../../support/seed.ts';
-import { actions, dock, leave, openStage, reach } from './stage.ts';
+import { actions, dock, leave, openDocked, openStage, reach } from './stage.ts';
 
 const [UNKNOWN, CHARGING, DISCHARGING, NOT_CHARGING, FULL] = [0, 1, 2, 3, 4];
 const [GOOD, OVERHEAT, COLD] = [1, 2, 6];
@@ -95,8 +95,7 @@ describe('a paused charge', () => {
     ['a charge limit', undefined, NOT_CHARGING, GOOD, 0.84],
     ['a pad without power', undefined, DISCHARGING, GOOD, 0.5],
   ])('%s: %s', async (_, paused, power_supply_status, power_supply_health, percentage) => {
-    const on = await openStage();
-    await dock(on);
+    const on = await openDocked();
     on.robot.batteryFields = { power_supply_status, power_supply_health, percentage };
     await on.pass(1000);
     expect(on.reports.at(-1)!.paused).toBe(paused);
@@ -153,8 +152,7 @@ describe('a robot that starts charging without a command', () => {
   });
 
   test('is not docked again while the status lags behind an undocking', async () => {
-    const on = await openStage();
-    await dock(on);
+    const on = await openDocked();
     on.robot.batteryFields = { power_supply_status: CHARGING };
     await leave(on);
     await on.pass(60_000);

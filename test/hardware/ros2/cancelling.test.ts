@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { TO_DOCK_MS } from './nav2-robot.ts';
 import { ROSBRIDGE_VERSIONS } from './rosbridge-double.ts';
-import { actions, dock, leave, openStage, reach, type Stage } from './stage.ts';
+import { actions, dock, drive, leave, openDocked, openStage, reach, type Stage } from './stage.ts';
 
 const WORK_GOAL = {
   pose: {
@@ -13,8 +13,7 @@ const WORK_GOAL = {
 };
 
 async function approachFor(on: Stage, ms: number): Promise<void> {
-  on.body.command({ do: 'approach', pad: 0 });
-  await on.pass(ms);
+  await drive(on, 'approach', ms);
   expect(on.robot.motors).toBe('forward');
 }
 
@@ -35,8 +34,7 @@ describe.each(ROSBRIDGE_VERSIONS)('rosbridge %s', (rosbridge) => {
   ])('stop holds a robot that is %s, until approach resumes', async (_, ms, where) => {
     const on = await openStage({ rosbridge });
     await approachFor(on, ms);
-    on.body.command({ do: 'stop' });
-    await on.pass(20);
+    await drive(on, 'stop', 20);
     expect(on.robot.motors).toBe('off');
     on.body.command({ do: 'stop', resume: true });
     await on.pass(60_000);
@@ -46,12 +44,9 @@ describe.each(ROSBRIDGE_VERSIONS)('rosbridge %s', (rosbridge) => {
   });
 
   test('stop holds a robot that is undocking, until leave resumes', async () => {
-    const on = await openStage({ rosbridge });
-    await dock(on);
-    on.body.command({ do: 'leave' });
-    await on.pass(1000);
-    on.body.command({ do: 'stop' });
-    await on.pass(60_000);
+    const on = await openDocked({ rosbridge });
+    await drive(on, 'leave', 1000);
+    await drive(on, 'stop', 60_000);
     expect([on.robot.where, on.body.report().place]).toEqual(['half', 'leaving']);
     await leave(on);
     expect(on.robot.where).toBe('away');
@@ -143,8 +138,7 @@ test('a hung Nav2 may still dock, so the robot is not away until Nav2 has moved 
   const on = await openStage();
   await approachFor(on, 500);
   on.robot.breakNav2('hung');
-  on.body.command({ do: 'leave' });
-  await on.pass(120_000);
+  await drive(on, 'leave', 120_000);
   expect(on.body.report()).toMatchObject({ place: 'leaving', alarm: expect.any(String) });
   on.robot.restartNav2();
   await leave(on);
@@ -170,10 +164,8 @@ test('a running docking is cancelled on connecting, even if the saved state is l
 });
 
 test('a restarted Roost cancels the undocking of the previous process', async () => {
-  const before = await openStage();
-  await dock(before);
-  before.body.command({ do: 'leave' });
-  await before.pass(1000);
+  const before = await openDocked();
+  await drive(before, 'leave', 1000);
   await before.kill();
   const on = await openStage({ after: before, remembered: Uint8Array.of(before.saved.at(-1)!) });
   await on.pass(30_000);
@@ -185,8 +177,7 @@ test('a docking waits until the state is saved to disk, and an undocking does no
   on.robot.where = 'docked';
   await reach(on, 'docked');
   await leave(on);
-  on.body.command({ do: 'approach', pad: 0 });
-  await on.pass(30_000);
+  await drive(on, 'approach', 30_000);
   expect(actions(on)).toEqual(['/undock_robot']);
 });
 
@@ -203,8 +194,7 @@ test('a repeated command does not restart a goal that is in progress', async () 
   const on = await openStage();
   await approachFor(on, 500);
   await dock(on);
-  on.body.command({ do: 'leave' });
-  await on.pass(1000);
+  await drive(on, 'leave', 1000);
   await leave(on);
   expect(actions(on)).toEqual(['/dock_robot', '/undock_robot']);
 });
@@ -213,8 +203,7 @@ describe("the work program's navigation goal", () => {
   test('is cancelled by stop', async () => {
     const on = await openStage();
     on.robot.sendGoal('navigate_to_pose', WORK_GOAL);
-    on.body.command({ do: 'stop' });
-    await on.pass(20);
+    await drive(on, 'stop', 20);
     expect(on.robot.motors).toBe('off');
   });
 
@@ -230,8 +219,7 @@ describe("the work program's navigation goal", () => {
     on.robot.cut();
     await on.pass(1);
     // The role's answer to the fault.
-    on.body.command({ do: 'stop' });
-    await on.pass(5000);
+    await drive(on, 'stop', 5000);
     expect(on.robot.motors).toBe('forward');
   });
 });

@@ -2,7 +2,17 @@
 
 import { describe, expect, test } from 'vitest';
 import { sampled } from '../../support/campaign.ts';
-import { actions, DOCK_POSE, dock, leave, MODELS, openStage, reach } from './stage.ts';
+import {
+  actions,
+  DOCK_POSE,
+  dock,
+  drive,
+  leave,
+  MODELS,
+  openDocked,
+  openStage,
+  reach,
+} from './stage.ts';
 
 const waitingPose = { x: 1, y: -1, yaw: 0 };
 const TURTLEBOT = MODELS['TurtleBot 4 on Jazzy'];
@@ -22,16 +32,14 @@ describe.each(Object.entries(MODELS))('%s', (_, model) => {
   );
 
   test('needs no trial goal with a super client', async () => {
-    const on = await openStage({ ...model, board });
-    await dock(on);
+    const on = await openDocked({ ...model, board });
     await leave(on);
     expect(on.robot.bridge.trials).toEqual([]);
   });
 });
 
 test('a server that is discovered too late for the first goal raises no alarm', async () => {
-  const on = await openStage({ ...TURTLEBOT, plainClient: 'remembers', discoversSlowly: true });
-  await dock(on);
+  const on = await openDocked({ ...TURTLEBOT, plainClient: 'remembers', discoversSlowly: true });
   await leave(on);
   expect(on.reports.filter(({ alarm }) => alarm !== null)).toEqual([]);
 });
@@ -44,15 +52,13 @@ sampled(test).each([
 ] as const)(
   'half an hour with Nav2 %s (plain client: %s) leaves at most %d threads in an old rosbridge',
   async (how, plainClient, threads) => {
-    const on = await openStage({
+    const on = await openDocked({
       ...MODELS['TurtleBot 4 on Humble'],
       rosbridge: '2.0.0',
       plainClient,
     });
-    await dock(on);
     on.robot.breakNav2(how);
-    on.body.command({ do: 'leave' });
-    await on.pass(30 * 60_000);
+    await drive(on, 'leave', 30 * 60_000);
     expect(on.body.report()).toMatchObject({
       place: 'docked',
       alarmCode: 'navigation-unavailable',
@@ -63,14 +69,12 @@ sampled(test).each([
 );
 
 test('a robot stays docked through a restart of rosbridge until Nav2 is back', async () => {
-  const on = await openStage(TURTLEBOT);
-  await dock(on);
+  const on = await openDocked(TURTLEBOT);
   on.robot.breakNav2('crashed');
   for (const _ of [1, 2]) {
     on.robot.cut();
     await on.pass(10_000);
-    on.body.command({ do: 'leave' });
-    await on.pass(20_000);
+    await drive(on, 'leave', 20_000);
     expect([on.body.report().place, on.robot.where]).toEqual(['docked', 'docked']);
   }
   on.robot.restartNav2();
@@ -84,8 +88,7 @@ test('a base that was carried in front of one of two docks does not guess which'
   on.robot.breakNav2('crashed');
   on.robot.position = { x: 3.5, y: -1 };
   await on.pass(60_000);
-  on.body.command({ do: 'approach', pad: 0 });
-  await on.pass(60_000);
+  await drive(on, 'approach', 60_000);
   expect(actions(on)).not.toContain('/dock');
   expect(on.body.report()).toMatchObject({ place: 'away', isStranded: true });
   expect(on.body.report().reachablePad).toBeUndefined();

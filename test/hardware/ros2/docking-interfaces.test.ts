@@ -3,8 +3,10 @@ import type { Nav2Robot } from './nav2-robot.ts';
 import {
   actions,
   dock,
+  drive,
   leave,
   MODELS,
+  openDocked,
   openStage,
   reach,
   type Stage,
@@ -14,18 +16,12 @@ import type { TurtleBot4 } from './turtlebot4.ts';
 
 const set = (fields: Partial<TurtleBot4>) => (robot: Nav2Robot) => Object.assign(robot, fields);
 
-async function approachFor(on: Stage, ms: number): Promise<void> {
-  on.body.command({ do: 'approach', pad: 0 });
-  await on.pass(ms);
-}
-
 describe.each(['Jazzy', 'Humble'] as const)('the docking server on %s', (name) => {
   const model = { ...MODELS[name], board: { detectDocking: undefined } };
 
   test('a first start without poses does not move a robot that is not charging', async () => {
     const on = await openStage({ ...model, remembered: null });
-    on.body.command({ do: 'leave' });
-    await on.pass(10);
+    await drive(on, 'leave', 10);
     expect([on.body.report().place, on.robot.motors]).toEqual(['away', 'off']);
   });
 
@@ -51,8 +47,7 @@ describe.each(['Jazzy', 'Humble'] as const)('the docking server on %s', (name) =
       remembered: null,
       prepare: set({ hasDockingServer: false, where: 'docked' }),
     });
-    on.body.command({ do: 'leave' });
-    await on.pass(60_000);
+    await drive(on, 'leave', 60_000);
     expect(on.body.report()).toMatchObject({ place: 'docked', alarmCode: 'docking-unavailable' });
     expect([on.robot.where, actions(on)]).toEqual(['docked', []]);
     on.robot.hasDockingServer = true;
@@ -74,20 +69,20 @@ describe.each(['Jazzy', 'Humble'] as const)('the docking server on %s', (name) =
       ...model,
       prepare: set({ losesFeedback: true, stagingMs: 100_000 }),
     });
-    await approachFor(on, 50_000);
+    await drive(on, 'approach', 50_000);
     on.robot.moveTo({ x: 0, y: 0 });
     await reach(on, 'docked');
   });
 
   test('a docking without feedback or motion is given up', async () => {
     const on = await openStage({ ...model, prepare: set({ losesFeedback: true, isStuck: true }) });
-    await approachFor(on, 65_000);
+    await drive(on, 'approach', 65_000);
     expect(on.body.report()).toMatchObject({ place: 'away', alarmCode: 'docking-failed' });
   });
 
   test('a crash during staging frees the pad without a command', async () => {
     const on = await openStage(model);
-    await approachFor(on, 500);
+    await drive(on, 'approach', 500);
     on.robot.breakNav2('crashed');
     await on.pass(22_000);
     expect(on.body.report().place).toBe('away');
@@ -95,14 +90,13 @@ describe.each(['Jazzy', 'Humble'] as const)('the docking server on %s', (name) =
 
   test('a departure after a failed docking is repeated until stop', async () => {
     const on = await openStage({ ...model, prepare: set({ failure: 905 }) });
-    await approachFor(on, 2500);
+    await drive(on, 'approach', 2500);
     on.robot.isStuck = true;
     await on.pass(45_000);
     expect(on.robot.motors).toBe('backward');
     await on.until('the second try fails', () => on.robot.motors === 'off');
     await on.pass(10);
-    on.body.command({ do: 'stop' });
-    await on.pass(20_000);
+    await drive(on, 'stop', 20_000);
     expect(on.robot.motors).toBe('off');
   });
 
@@ -110,7 +104,7 @@ describe.each(['Jazzy', 'Humble'] as const)('the docking server on %s', (name) =
     '%s ends the drive to the staging pose',
     async (cause) => {
       const on = await openStage({ ...model, prepare: set({ stagingMs: 60_000 }) });
-      await approachFor(on, 500);
+      await drive(on, 'approach', 500);
       if (cause === 'stop') on.body.command({ do: 'stop' });
       else
         await on
@@ -124,7 +118,7 @@ describe.each(['Jazzy', 'Humble'] as const)('the docking server on %s', (name) =
 
 test('an alarm names the requirement if rosbridge knows neither message package', async () => {
   const on = await openStage({ prepare: set({ fieldsOf: () => undefined }) });
-  await approachFor(on, 3000);
+  await drive(on, 'approach', 3000);
   expect(on.robot.goals).toHaveLength(2);
   expect(on.body.report()).toMatchObject({
     place: 'away',
@@ -134,14 +128,13 @@ test('an alarm names the requirement if rosbridge knows neither message package'
 
 test('a docking that fails instantly still takes time, which paces the retries', async () => {
   const on = await openStage({ docks: [] });
-  await approachFor(on, 1000);
+  await drive(on, 'approach', 1000);
   expect(on.body.report()).toMatchObject({ place: 'approaching', alarmCode: 'docking-failed' });
 });
 
 test('a Create 3 whose settings name a dock plugin keeps using the docking server', async () => {
   const model = MODELS['TurtleBot 4 on Jazzy'];
-  const on = await openStage({ ...model, board: { ...model.board, dockType: 'simple' } });
-  await dock(on);
+  const on = await openDocked({ ...model, board: { ...model.board, dockType: 'simple' } });
   await leave(on);
   expect(actions(on)).toEqual(['/dock_robot', '/undock_robot']);
 });
@@ -170,7 +163,7 @@ describe.each(['TurtleBot 4 on Jazzy', 'TurtleBot 4 on Humble'] as const)('%s', 
     ['the base misses the contacts', { failure: 1 }],
   ])('gives up the pad with an alarm if %s, and docks later', async (_, fields) => {
     const on = await open({ prepare: set(fields) });
-    await approachFor(on, 90_000);
+    await drive(on, 'approach', 90_000);
     expect(on.body.report()).toMatchObject({
       place: 'away',
       alarm: expect.stringContaining('power'),
@@ -183,7 +176,7 @@ describe.each(['TurtleBot 4 on Jazzy', 'TurtleBot 4 on Humble'] as const)('%s', 
   test('an alarm asks for a missing dock pose', async () => {
     const on = await open({ board: {} });
     await on.pass(1000);
-    await approachFor(on, 3000);
+    await drive(on, 'approach', 3000);
     expect(on.body.report()).toMatchObject({
       place: 'away',
       alarm: expect.stringContaining('dockPoses'),
@@ -239,8 +232,7 @@ describe.each(['TurtleBot 4 on Jazzy', 'TurtleBot 4 on Humble'] as const)('%s', 
       (robot as TurtleBot4).stopBase();
     };
     const on = await open({ remembered: null, prepare });
-    on.body.command({ do: 'leave' });
-    await on.pass(60_000);
+    await drive(on, 'leave', 60_000);
     expect(on.body.report().place).toBe('leaving');
     on.robot.startBase();
     await reach(on, 'away');

@@ -2,7 +2,16 @@
 
 import { describe, expect, test } from 'vitest';
 import { sampled } from '../../support/campaign.ts';
-import { dock, MODELS, openStage, reach, type Stage, type StageOptions } from './stage.ts';
+import {
+  dock,
+  drive,
+  MODELS,
+  openDocked,
+  openStage,
+  reach,
+  type Stage,
+  type StageOptions,
+} from './stage.ts';
 
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
@@ -14,16 +23,14 @@ const CLIENTS = [
 ] as const;
 
 async function docked(options: StageOptions): Promise<Stage> {
-  const on = await openStage(options);
-  await dock(on);
+  const on = await openDocked(options);
   on.robot.batteryEveryMs = 10_000;
   return on;
 }
 
 async function strand(on: Stage, forMs: number): Promise<void> {
   on.robot.breakNav2('crashed');
-  on.body.command({ do: 'leave' });
-  await on.pass(forMs);
+  await drive(on, 'leave', forMs);
   expect([on.body.report().isStranded, on.robot.where]).toEqual([true, 'docked']);
 }
 

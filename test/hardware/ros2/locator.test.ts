@@ -2,7 +2,17 @@
 
 import { describe, expect, test } from 'vitest';
 import type { Nav2Robot } from './nav2-robot.ts';
-import { actions, DOCK_POSE, dock, leave, MODELS, openStage, reach } from './stage.ts';
+import {
+  actions,
+  DOCK_POSE,
+  dock,
+  drive,
+  leave,
+  MODELS,
+  openDocked,
+  openStage,
+  reach,
+} from './stage.ts';
 
 const FAR = { x: 1, y: -1 };
 const SAVED = [
@@ -46,16 +56,14 @@ describe.each(Object.entries(MODELS))('%s', (_, model) => {
   );
 
   test('a pose that jumps during a charge does not free the pad', async () => {
-    const on = await openStage(model);
-    await dock(on);
+    const on = await openDocked(model);
     on.robot.moveTo(FAR);
     await on.pass(20_000);
     expect(on.body.report()).toMatchObject({ place: 'docked', alarm: null });
   });
 
   test('a robot that is carried far from its dock is away without driving', async () => {
-    const on = await openStage(model);
-    await dock(on);
+    const on = await openDocked(model);
     const before = actions(on);
     on.robot.where = 'away';
     on.robot.moveTo(FAR);
@@ -83,8 +91,7 @@ describe('a robot on a cable', () => {
   test.each(SAVED)('is not driven until it is unplugged (saved: %s)', async (_, remembered) => {
     const on = await openStage({ ...options, remembered });
     await leave(on);
-    on.body.command({ do: 'approach', pad: 0 });
-    await on.pass(20_000);
+    await drive(on, 'approach', 20_000);
     expect(on.body.report()).toMatchObject({ place: 'away', alarmCode: 'charging-off-dock' });
     expect(actions(on)).toEqual([]);
     on.robot.batteryFields = {};
@@ -95,8 +102,7 @@ describe('a robot on a cable', () => {
 
   test('stops if it is plugged in on its way to the dock', async () => {
     const on = await openStage({ ...options, prepare: (robot) => (robot.stagingMs = 60_000) });
-    on.body.command({ do: 'approach', pad: 0 });
-    await on.pass(1000);
+    await drive(on, 'approach', 1000);
     plugIn(on.robot);
     await on.pass(3000);
     expect([on.robot.motors, on.body.report().place]).toEqual(['off', 'away']);
@@ -105,8 +111,7 @@ describe('a robot on a cable', () => {
   test('is not driven at its first start while it has no pose', async () => {
     const prepare = (robot: Nav2Robot) => plugIn(Object.assign(robot, { isLocalized: false }));
     const on = await openStage({ ...options, remembered: null, prepare });
-    on.body.command({ do: 'leave' });
-    await on.pass(600_000);
+    await drive(on, 'leave', 600_000);
     expect(on.body.report()).toMatchObject({ place: 'leaving', alarmCode: 'charging-off-dock' });
     on.robot.isLocalized = true;
     on.robot.moveTo(FAR);
@@ -122,8 +127,7 @@ describe('a robot on a cable', () => {
     await first.kill();
     const remembered = Uint8Array.of(first.saved.at(-1)!);
     const on = await openStage({ ...options, prepare: () => {}, remembered, after: first });
-    on.body.command({ do: 'leave' });
-    await on.pass(600_000);
+    await drive(on, 'leave', 600_000);
     // It could just as well be on its dock, so that stays closed.
     expect(on.body.report()).toMatchObject({ place: 'leaving', alarmCode: 'charging-off-dock' });
     expect(on.body.report().isPlaceGuessed).toBeUndefined();
@@ -136,8 +140,7 @@ describe('a robot on a cable', () => {
     const prepare = (robot: Nav2Robot) =>
       Object.assign(robot, { where: 'docked', position: DOCK_POSE, isLocalized: false });
     const on = await openStage({ ...options, remembered: null, prepare });
-    on.body.command({ do: 'leave' });
-    await on.pass(600_000);
+    await drive(on, 'leave', 600_000);
     expect(actions(on)).toEqual([]);
     on.robot.isLocalized = true;
     on.robot.moveTo(DOCK_POSE);

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { CLEARANCE_METERS, defaultRos2LeaveMs } from '../../../hardware/ros2/board.ts';
 import { OUT_OF_DOCK_MS } from './nav2-robot.ts';
-import { actions, dock, leave, openStage, reach, type Stage } from './stage.ts';
+import { actions, dock, drive, leave, openDocked, openStage, reach, type Stage } from './stage.ts';
 
 const DOCK_POSE = { x: 3.25, y: -0.3, yaw: Math.PI / 2 };
 const WAITING_POSE = { x: 3.25, y: -11, yaw: 0 };
@@ -50,8 +50,7 @@ describe('a dock pose', () => {
 
 describe('with a waiting pose', () => {
   test('the robot is away within leaveMs, once it is clear of the staging pose', async () => {
-    const on = await openStage({ board });
-    await dock(on);
+    const on = await openDocked({ board });
     const fromMs = on.nowMs();
     await leave(on);
     expect(on.nowMs() - fromMs).toBeLessThan(board.leaveMs);
@@ -63,17 +62,14 @@ describe('with a waiting pose', () => {
   });
 
   test('the robot is away at a waiting pose that is nearer than the clearance', async () => {
-    const on = await openStage({ board: { waitingPose: { x: 4, y: -1, yaw: 0 } } });
-    await dock(on);
+    const on = await openDocked({ board: { waitingPose: { x: 4, y: -1, yaw: 0 } } });
     await leave(on);
     expect(on.robot.position).toEqual({ x: 4, y: -1 });
   });
 
   test('a robot that is stuck on the staging pose keeps the pad, until leave succeeds', async () => {
-    const on = await openStage({ board });
-    await dock(on);
-    on.body.command({ do: 'leave' });
-    await on.pass(OUT_OF_DOCK_MS + 100);
+    const on = await openDocked({ board });
+    await drive(on, 'leave', OUT_OF_DOCK_MS + 100);
     on.robot.isStuck = true;
     await on.pass(60_000);
     expect(on.body.report().place).toBe('leaving');
@@ -87,12 +83,9 @@ describe('with a waiting pose', () => {
   });
 
   test('a robot that is put back on the pad undocks before it navigates again', async () => {
-    const on = await openStage({ board });
-    await dock(on);
-    on.body.command({ do: 'leave' });
-    await on.pass(OUT_OF_DOCK_MS + 100);
-    on.body.command({ do: 'stop' });
-    await on.pass(1000);
+    const on = await openDocked({ board });
+    await drive(on, 'leave', OUT_OF_DOCK_MS + 100);
+    await drive(on, 'stop', 1000);
     on.robot.where = 'docked';
     await reach(on, 'docked');
     await leave(on);
@@ -100,8 +93,7 @@ describe('with a waiting pose', () => {
   });
 
   test('a robot that gets stuck farther out is away, with an alarm', async () => {
-    const on = await openStage({ board });
-    await dock(on);
+    const on = await openDocked({ board });
     await leave(on);
     on.robot.isStuck = true;
     await on.pass(5000);
@@ -114,10 +106,8 @@ describe('with a waiting pose', () => {
 
   test('a robot that is stuck on its way to the staging pose gives up the pad', async () => {
     const on = await openStage({ board, prepare: (robot) => (robot.isStuck = true) });
-    on.body.command({ do: 'approach', pad: 0 });
-    await on.pass(60_000);
-    on.body.command({ do: 'leave' });
-    await on.pass(20);
+    await drive(on, 'approach', 60_000);
+    await drive(on, 'leave', 20);
     expect(on.body.report().place).toBe('away');
   });
 
@@ -129,10 +119,8 @@ describe('with a waiting pose', () => {
   });
 
   test('a restarted Roost clears the staging pose without backing out again', async () => {
-    const before = await openStage({ board });
-    await dock(before);
-    before.body.command({ do: 'leave' });
-    await before.pass(OUT_OF_DOCK_MS + 100);
+    const before = await openDocked({ board });
+    await drive(before, 'leave', OUT_OF_DOCK_MS + 100);
     await before.kill();
     const remembered = Uint8Array.of(before.saved.at(-1)!);
     const on = await openStage({ board, after: before, remembered });
@@ -152,8 +140,7 @@ describe('with a waiting pose', () => {
 
 describe('the drive to the waiting pose', () => {
   async function onTheWay(): Promise<Stage> {
-    const on = await openStage({ board });
-    await dock(on);
+    const on = await openDocked({ board });
     await leave(on);
     expect(on.robot.motors).toBe('forward');
     return on;
@@ -161,8 +148,7 @@ describe('the drive to the waiting pose', () => {
 
   test('ends at stop, and does not resume by itself', async () => {
     const on = await onTheWay();
-    on.body.command({ do: 'stop' });
-    await on.pass(20);
+    await drive(on, 'stop', 20);
     const { position } = on.robot;
     await on.pass(30_000);
     expect(on.robot.position).toEqual(position);

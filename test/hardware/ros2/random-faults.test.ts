@@ -6,7 +6,7 @@ import { commandTo } from '../../contracts/body.ts';
 import { sampled } from '../../support/campaign.ts';
 import { SEED } from '../../support/seed.ts';
 import { ROSBRIDGE_VERSIONS } from './rosbridge-double.ts';
-import { MODELS, openStage } from './stage.ts';
+import { drive, MODELS, openStage } from './stage.ts';
 import { TurtleBot4 } from './turtlebot4.ts';
 
 const STEPS = [
@@ -69,8 +69,7 @@ sampled(test).each([20, 150])(
       }
       robot.restartNav2();
       for (let tries = 0; tries < 7; tries += 1) {
-        on.body.command({ do: 'leave' });
-        await on.pass(10_000);
+        await drive(on, 'leave', 10_000);
       }
       expect([on.body.report().place, robot.where]).toEqual(['away', 'away']);
       if (robot instanceof TurtleBot4) expect(robot.rejections).toBe(0);

@@ -5,7 +5,7 @@ import { charges } from '../../contracts/supervision/scenario.ts';
 import { sampled } from '../../support/campaign.ts';
 import { MINUTE_MS } from '../../support/clock.ts';
 import { shareDock } from './shared-dock.ts';
-import { actions, DOCK_POSE, dock, MODELS, openStage, reach, type Stage } from './stage.ts';
+import { actions, DOCK_POSE, dock, drive, MODELS, openStage, reach, type Stage } from './stage.ts';
 import { TurtleBot4 } from './turtlebot4.ts';
 
 const MOVED = { do: 'stop', moved: true } as const;
@@ -60,8 +60,7 @@ describe.each(SETUPS)('%s, declared moved', (_, model) => {
       'after a failed departure',
       async (on) => {
         on.robot.isStuck = true;
-        on.body.command({ do: 'leave' });
-        await on.pass(45_000);
+        await drive(on, 'leave', 45_000);
         expect(on.body.report().alarmCode).toBe('undocking-failed');
       },
     ],
@@ -204,8 +203,7 @@ describe.each(SETUPS)('%s, far from the dock', (_, model) => {
         isStuck: true,
       });
     const on = await openStage({ ...model, prepare });
-    on.body.command({ do: 'approach', pad: 0 });
-    await on.pass(3000);
+    await drive(on, 'approach', 3000);
     return on;
   }
 
@@ -216,8 +214,7 @@ describe.each(SETUPS)('%s, far from the dock', (_, model) => {
   ])('a jammed robot that stops at %j is %s', async (position, place) => {
     const on = await setOut(position);
     expect(placeOf(on)).toBe('approaching');
-    on.body.command({ do: 'stop' });
-    await on.pass(1000);
+    await drive(on, 'stop', 1000);
     expect([placeOf(on), on.robot.motors]).toEqual([place, 'off']);
   });
 
@@ -226,8 +223,7 @@ describe.each(SETUPS)('%s, far from the dock', (_, model) => {
     async (how) => {
       const on = await setOut(FAR_AWAY);
       on.robot.breakNav2(how);
-      on.body.command({ do: 'leave' });
-      await on.pass(75_000);
+      await drive(on, 'leave', 75_000);
       expect(placeOf(on)).toBe('away');
     },
   );

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { TO_DOCK_MS } from './nav2-robot.ts';
-import { actions, dock, openStage, reach } from './stage.ts';
+import { actions, dock, drive, openDocked, openStage, reach } from './stage.ts';
 
 describe('docks', () => {
   test('are named after their pads, unless the file overrides that', async () => {
@@ -17,8 +17,7 @@ describe('docks', () => {
   });
 
   test('actions and topics of a robot in a fleet are prefixed with its namespace', async () => {
-    const on = await openStage({ namespace: '/r3', board: { namespace: '/r3' } });
-    await dock(on);
+    const on = await openDocked({ namespace: '/r3', board: { namespace: '/r3' } });
     expect(actions(on)).toEqual(['/r3/dock_robot']);
     expect(on.body.report().batteryPercent).toBeGreaterThan(40);
     expect(on.robot.heard.get('/r3/roost')).toEqual(['{"do":"approach","pad":"p1"}']);
@@ -38,8 +37,7 @@ describe('a docking that fails is an alarm, and the robot gets clear of the pad'
     const on = await openStage({ docks: code === 901 ? ['p9'] : ['p1'] });
     if (code === 906) on.robot.hasPower = false;
     else on.robot.failure = code;
-    on.body.command({ do: 'approach', pad: 0 });
-    await on.pass(1);
+    await drive(on, 'approach', 1);
     await reach(on, 'away');
     expect(on.body.report().fault).toBeNull();
     expect(on.body.report().alarm).toMatchSnapshot();
@@ -56,8 +54,7 @@ describe('a docking that fails is an alarm, and the robot gets clear of the pad'
 describe('a robot that may be in a dock backs out, regardless of what Nav2 reports', () => {
   test('when its docking was cancelled halfway', async () => {
     const on = await openStage();
-    on.body.command({ do: 'approach', pad: 0 });
-    await on.pass(TO_DOCK_MS + 500);
+    await drive(on, 'approach', TO_DOCK_MS + 500);
     expect(on.robot.where).toBe('half');
     on.body.command({ do: 'leave' });
     await reach(on, 'away');
@@ -66,8 +63,7 @@ describe('a robot that may be in a dock backs out, regardless of what Nav2 repor
   });
 
   test('when Nav2 has restarted, and the robot is not charging', async () => {
-    const on = await openStage();
-    await dock(on);
+    const on = await openDocked();
     on.robot.hasPower = false;
     on.robot.restartNav2();
     on.body.command({ do: 'leave' });
@@ -100,8 +96,7 @@ describe('a robot that may be in a dock backs out, regardless of what Nav2 repor
   });
 
   test('a docking is saved to disk before the robot moves', async () => {
-    const on = await openStage();
-    await dock(on);
+    const on = await openDocked();
     expect(on.saved).toEqual([1, 2]);
     on.body.command({ do: 'leave' });
     await reach(on, 'away');
@@ -112,8 +107,7 @@ describe('a robot that may be in a dock backs out, regardless of what Nav2 repor
 describe('rosbridge', () => {
   test('that exits is a fault, and the goal in progress is cancelled when it returns', async () => {
     const on = await openStage();
-    on.body.command({ do: 'approach', pad: 0 });
-    await on.pass(500);
+    await drive(on, 'approach', 500);
     on.robot.cut();
     await on.pass(1);
     expect(on.body.report()).toMatchObject({

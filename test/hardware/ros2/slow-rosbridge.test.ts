@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { sampled } from '../../support/campaign.ts';
-import { dock, leave, MODELS, openStage, type Stage } from './stage.ts';
+import { leave, MODELS, openDocked, openStage, type Stage } from './stage.ts';
 
 const waitingPose = { x: -3, y: -1, yaw: 0 };
 const APPROACH = { do: 'approach', pad: 0 } as const;
@@ -20,8 +20,7 @@ sampled(describe, 2).each(Object.entries(MODELS).reverse())('%s', (_, model) => 
     test.each(['nothing', 'stop', 'a reconnection'])(
       'no cancellation hits an approach after %s on the way to the waiting pose',
       async (event) => {
-        const on = await openStage(options);
-        await dock(on);
+        const on = await openDocked(options);
         await leave(on);
         on.robot.bridge.serviceDelayMs = delayMs;
         if (event === 'stop') on.body.command({ do: 'stop' });
@@ -34,8 +33,7 @@ sampled(describe, 2).each(Object.entries(MODELS).reverse())('%s', (_, model) => 
     );
 
     test('no cancellation hits a departure after stop', async () => {
-      const on = await openStage(options);
-      await dock(on);
+      const on = await openDocked(options);
       on.robot.bridge.serviceDelayMs = delayMs;
       on.body.command({ do: 'stop' });
       on.body.command({ do: 'leave' });

@@ -112,13 +112,9 @@ export async function robotOnStage({
       },
     },
   );
-  let isOpen = false;
-  opened.then(() => {
-    isOpen = true;
-  });
-  await time.until('the body is open', () => isOpen);
+  const body = await time.opened(opened);
   return {
-    body: await opened,
+    body,
     robot,
     time,
     reports,
@@ -132,7 +128,7 @@ export async function robotOnStage({
     async kill() {
       // The sockets close first, so nothing that the body sends while it closes arrives.
       for (const socket of sockets) socket.close();
-      await Promise.all([(await opened).close(), time.flush()]);
+      await Promise.all([body.close(), time.flush()]);
     },
     async end() {
       robot.end();
@@ -149,6 +145,23 @@ export async function openStage(options: StageOptions = {}): Promise<Stage> {
     if (options.after === undefined) await stage.end();
   });
   return stage;
+}
+
+/** Its robot has docked at the first pad. */
+export async function openDocked(options: StageOptions = {}): Promise<Stage> {
+  const stage = await openStage(options);
+  await dock(stage);
+  return stage;
+}
+
+/** Gives a command, for the first pad, and lets time pass. */
+export function drive(
+  stage: Stage,
+  verb: 'approach' | 'leave' | 'stop' | 'work',
+  ms: number,
+): Promise<void> {
+  stage.body.command(verb === 'approach' ? { do: verb, pad: 0 } : { do: verb });
+  return stage.pass(ms);
 }
 
 export function reach({ body, until }: Stage, place: DockState): Promise<void> {

@@ -1,6 +1,15 @@
 import { describe, expect, test } from 'vitest';
 import { type Nav2Robot, OUT_OF_DOCK_MS } from './nav2-robot.ts';
-import { actions, dock, leave, openStage, reach, type Stage, type StageOptions } from './stage.ts';
+import {
+  actions,
+  drive,
+  leave,
+  openDocked,
+  openStage,
+  reach,
+  type Stage,
+  type StageOptions,
+} from './stage.ts';
 
 const TWO_TYPES = { dockTypes: ['floor', 'wall'] };
 
@@ -10,16 +19,14 @@ function inDock(robot: Nav2Robot): void {
 
 /** Nav2 has restarted and no charge flows, so its docking server refuses to undock. */
 async function forgottenInDock(options: StageOptions = {}): Promise<Stage> {
-  const on = await openStage(options);
-  await dock(on);
+  const on = await openDocked(options);
   on.robot.hasPower = false;
   on.robot.restartNav2();
   return on;
 }
 
 async function failToLeave(on: Stage): Promise<string | null> {
-  on.body.command({ do: 'leave' });
-  await on.pass(45_000);
+  await drive(on, 'leave', 45_000);
   expect(on.body.report()).toMatchObject({ place: 'leaving', fault: null });
   return on.body.report().alarm;
 }
@@ -49,15 +56,13 @@ describe('with several dock plugins', () => {
 });
 
 test('an undocking that takes longer than leaveMs is completed', async () => {
-  const on = await openStage({ board: { leaveMs: OUT_OF_DOCK_MS / 2 } });
-  await dock(on);
+  const on = await openDocked({ board: { leaveMs: OUT_OF_DOCK_MS / 2 } });
   await leave(on);
   expect(actions(on)).toEqual(['/dock_robot', '/undock_robot']);
 });
 
 test('an undocking that times out is an alarm, and only a repeated leave retries it', async () => {
-  const on = await openStage();
-  await dock(on);
+  const on = await openDocked();
   on.robot.isStuck = true;
   expect(await failToLeave(on)).toContain('905');
   on.robot.isStuck = false;
@@ -76,10 +81,8 @@ test('a first undocking that was stopped halfway is completed', async () => {
       robot.batteryFields = { power_supply_status: 0 };
     },
   });
-  on.body.command({ do: 'leave' });
-  await on.pass(1000);
-  on.body.command({ do: 'stop' });
-  await on.pass(1000);
+  await drive(on, 'leave', 1000);
+  await drive(on, 'stop', 1000);
   await leave(on);
   expect(on.robot.where).toBe('away');
 });
