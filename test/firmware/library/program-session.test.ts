@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { MotorDriver } from '../../../firmware/library/motor-driver.ts';
 import type { ProgramMotors } from '../../../firmware/library/motors.ts';
 import type { RobotFields, RobotOrder } from '../../../hardware/program/messages.ts';
-import { HandTime } from '../../hardware/hand-time.ts';
+import { FakeClock } from '../../support/clock.ts';
 import { ruledProgram } from '../../support/ruled-program.ts';
 
 function fail(): never {
@@ -12,7 +12,7 @@ function fail(): never {
 }
 
 function start(changes: Partial<ProgramMotors>, { restarts = '' } = {}) {
-  const time = HandTime.withoutIo();
+  const time = FakeClock.withoutIo();
   const motors: ProgramMotors = {
     driveTo() {},
     backOff() {},

@@ -6,9 +6,9 @@ import type {
 } from '../../../hardware/board/board.ts';
 import { openBattery } from '../../../hardware/drivers/battery.ts';
 import { openDivider } from '../../../hardware/drivers/divider.ts';
+import { FakeClock } from '../../support/clock.ts';
 import { FakeI2cIo } from '../fake-i2c.ts';
 import { FakeIo } from '../fake-io.ts';
-import { HandTime } from '../hand-time.ts';
 
 const DIVIDER: DividerBoard = { kind: 'divider', pin: 'A0', ratio: 3, referenceVolts: 5 };
 const INA219: Ina219Board = { kind: 'ina219', address: 0x40, shuntOhms: 0.1 };
@@ -22,7 +22,7 @@ const ACS712: AnalogCurrentBoard = {
 
 describe('voltage readings through a divider', () => {
   function open() {
-    const time = new HandTime();
+    const time = new FakeClock();
     const io = new FakeIo();
     const sensor = openDivider({ io }, DIVIDER, { clock: time });
     const sample = async (volts: number, times = 1) => {
@@ -31,11 +31,11 @@ describe('voltage readings through a divider', () => {
         io.setVolts(0, volts);
       }
     };
-    return { time, io, sense: sensor, sample };
+    return { time, io, sensor, sample };
   }
 
   it('are scaled to the battery voltage', async () => {
-    const { sense: sensor, sample, time } = open();
+    const { sensor, sample, time } = open();
     await sample(2.5, 4);
     expect(sensor.volts()).toBeNull();
     await sample(2.5);
@@ -44,7 +44,7 @@ describe('voltage readings through a divider', () => {
   });
 
   it('ignore a single spike', async () => {
-    const { sense: sensor, sample } = open();
+    const { sensor, sample } = open();
     await sample(2.5, 5);
     await sample(0, 2);
     expect(sensor.volts()!.volts).toBeCloseTo(7.5, 1);
@@ -53,7 +53,7 @@ describe('voltage readings through a divider', () => {
   });
 
   it('include each raw sample, so that noise in the lowest bit is visible', async () => {
-    const { sense: sensor, sample } = open();
+    const { sensor, sample } = open();
     await sample(2.5, 5);
     const { raw, volts } = sensor.volts()!;
     await sample(2.505);
@@ -62,7 +62,7 @@ describe('voltage readings through a divider', () => {
   });
 
   it('keep their timestamp when no new sample arrives', async () => {
-    const { sense: sensor, sample, time } = open();
+    const { sensor, sample, time } = open();
     await sample(2.5, 5);
     const { atMs } = sensor.volts()!;
     await time.pass(5000);
@@ -70,7 +70,7 @@ describe('voltage readings through a divider', () => {
   });
 
   it('stop once the sensor is closed', async () => {
-    const { io, sense: sensor } = open();
+    const { io, sensor } = open();
     expect(io.listenerCount('analog-read-0')).toBe(1);
     sensor.close();
     expect(io.listenerCount('analog-read-0')).toBe(0);
@@ -78,12 +78,12 @@ describe('voltage readings through a divider', () => {
 });
 
 describe('the combined battery sensors', () => {
-  function ports(time: HandTime) {
+  function ports(time: FakeClock) {
     return { clock: time, makeTimer: time.makeTimer };
   }
 
   it('report no current without a current sensor', async () => {
-    const time = new HandTime();
+    const time = new FakeClock();
     const io = new FakeIo();
     const sensor = openBattery({ io }, { volts: DIVIDER, current: null }, ports(time));
     expect(sensor.reading()).toBeNull();
@@ -94,7 +94,7 @@ describe('the combined battery sensors', () => {
   });
 
   it('poll a shared chip once for both voltage and current', async () => {
-    const time = new HandTime();
+    const time = new FakeClock();
     const io = new FakeI2cIo(time);
     io.registers.set(0x02, 1850 << 3);
     io.registers.set(0x01, 5000);
@@ -107,7 +107,7 @@ describe('the combined battery sensors', () => {
   });
 
   it('poll two chips at separate addresses', async () => {
-    const time = new HandTime();
+    const time = new FakeClock();
     const io = new FakeI2cIo(time);
     const other = { ...INA219, address: 0x41 };
     const sensor = openBattery({ io }, { volts: INA219, current: other }, ports(time));
@@ -118,7 +118,7 @@ describe('the combined battery sensors', () => {
   });
 
   it('continue with only the voltage if the current sensor fails', async () => {
-    const time = new HandTime();
+    const time = new FakeClock();
     const io = new FakeIo();
     const sensor = openBattery({ io }, { volts: DIVIDER, current: ACS712 }, ports(time));
     for (let i = 0; i < 5; i += 1) {
@@ -136,7 +136,7 @@ describe('the combined battery sensors', () => {
   });
 
   it('report the driver’s error if there is no voltage reading', async () => {
-    const time = new HandTime();
+    const time = new FakeClock();
     const io = new FakeI2cIo(time);
     io.absent = 'empty';
     const sensor = openBattery({ io }, { volts: INA219, current: INA219 }, ports(time));

@@ -3,9 +3,15 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { SerialConfig } from '../../../../firmware/radio/serial/modules.ts';
-import { FakeReyax, FakeXbee } from './fake-commanded.ts';
-import type { FakeModule } from './fake-port.ts';
-import { ascii, FakeEbyte, FakeEther, FakeHc12, FakePlain } from './fake-transparent.ts';
+import type { FakeModule } from '../../../support/radio-modules.ts';
+import {
+  ascii,
+  FakeEbyte,
+  FakeHc12,
+  FakePlain,
+  FakeReyax,
+  FakeXbee,
+} from '../../../support/radio-modules.ts';
 import { configOf, rigOn } from './rig.ts';
 
 const SET = { set: 'rts' } as const;
@@ -25,8 +31,8 @@ const families: [name: string, config: SerialConfig, make: () => FakeModule][] =
     configOf('e22', { ...E22, lines: { ...SET, aux: 'cts' } }),
     () => new FakeEbyte('e22'),
   ],
-  ['a RYLR module', configOf('reyax', REYAX), () => new FakeReyax(new FakeEther())],
-  ['an XBee', configOf('xbee', XBEE), () => new FakeXbee(new FakeEther())],
+  ['a RYLR module', configOf('reyax', REYAX), () => new FakeReyax()],
+  ['an XBee', configOf('xbee', XBEE), () => new FakeXbee()],
 ];
 
 /** Bytes at random, and bits of what the modules say. */
@@ -72,7 +78,7 @@ describe.each(families)('%s', (_name, config, make) => {
         }
         for (let i = 0; i < 60 && links.at(-1) !== 'up'; i++) await time.pass(1000);
         expect(links.at(-1)).toBe('up');
-        await time.until(radio.close());
+        await time.resolve(radio.close());
       }),
       { numRuns: 25 },
     );

@@ -5,10 +5,9 @@ import { type E22Settings, e22Registers } from '../../../../firmware/radio/seria
 import { type E32Settings, e32Parameters } from '../../../../firmware/radio/serial/e32.ts';
 import type { ModuleName, SerialConfig } from '../../../../firmware/radio/serial/modules.ts';
 import type { SerialFile } from '../../../../firmware/radio/serial/schema.ts';
-import type { FakeModule } from './fake-port.ts';
-import { FakeEbyte, FakeHc12, FakeSik } from './fake-transparent.ts';
+import { FakeClock } from '../../../support/clock.ts';
+import { FakeEbyte, FakeHc12, type FakeModule, FakeSik } from '../../../support/radio-modules.ts';
 import { configOf, rigOn } from './rig.ts';
-import { VirtualTime } from './virtual-time.ts';
 
 const RTS = { lines: { set: 'rts' } } as const;
 const DTR = { lines: { set: 'dtr' } } as const;
@@ -219,9 +218,9 @@ describe('a SiK radio', () => {
     forMs: number,
     change?: (module: FakeSik) => unknown,
   ) {
-    const time = new VirtualTime();
-    const after = (ms: number, act: () => void) => time.at(time.nowMs + ms, act);
-    const module = new FakeSik(() => time.nowMs, after);
+    const time = FakeClock.withoutIo();
+    const after = (ms: number, act: () => void) => time.after(ms, act);
+    const module = new FakeSik(() => time.nowMs(), after);
     change?.(module);
     const rig = rigOn(configOf('sik', settings), module, { time });
     await time.pass(forMs);

@@ -4,8 +4,7 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Echoes } from '../../../../firmware/radio/serial/transparent.ts';
 import { encodeCobs } from '../../../../src/wire/cobs.ts';
-import type { FakeModule } from './fake-port.ts';
-import { FakeEbyte, FakePlain } from './fake-transparent.ts';
+import { FakeEbyte, type FakeModule, FakePlain } from '../../../support/radio-modules.ts';
 import { configOf, hex, rigOn } from './rig.ts';
 
 const PLAIN = configOf('plain');
