@@ -38,9 +38,10 @@ const CAMPAIGNS = [
 const NOT_UNIT = [...PROVISIONED_TIERS.map((tier) => `test/${tier}/**`), ...CAMPAIGNS];
 /** Each takes several seconds of CPU time, so a plain `npm test` leaves them to the gate. */
 export const SLOW_UNIT_PATTERNS: readonly string[] = [
-  'bin/{keys,commands/battery-log,commands/flash/sd}',
-  'bin/commands/{compare,explore,replay}/command',
-  'bin/commands/sim/{command,outcomes,swarm-file}',
+  'bin/keys',
+  'tools/{plan/battery-log,flash/sd}',
+  'tools/{compare,explore,replay}/command',
+  'tools/sim/{command,outcomes,swarm-file}',
   'firmware/member/{dock-doubt,member-settings,queues,redundancy,relearn,restarted-program,simulated-motors,upkeep}',
   'firmware/radio/udp/swarm',
   'firmware/telemetry/{gateway/reports/air,vda5050/stop-charging}',

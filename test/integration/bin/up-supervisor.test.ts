@@ -1,8 +1,8 @@
 import { expect, test, vi } from 'vitest';
-import { isAlive, MEMBERS, startSwarm, TIMEOUT_MS } from '../../bin/commands/up/start-swarm.ts';
 import { roostHere } from '../../bin/roost-here.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { until } from '../../support/until.ts';
+import { isAlive, MEMBERS, startSwarm, TIMEOUT_MS } from '../../tools/up/start-swarm.ts';
 
 const scratch = scratchFolder();
 

@@ -2,11 +2,11 @@
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
-import { robots, writeSwarm } from '../../../bin/commands/sim/swarm-files.ts';
 import { roost } from '../../../bin/run-roost.ts';
 import { axeFindings, chromiumForFile, openPage, picture } from '../../../support/browser.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 import { until } from '../../../support/until.ts';
+import { robots, writeSwarm } from '../../../tools/sim/swarm-files.ts';
 
 const chromium = chromiumForFile();
 const folder = scratchFolder();

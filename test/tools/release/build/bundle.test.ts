@@ -33,7 +33,7 @@ test.each([
 );
 
 test('an unlisted source file that reads relative to its own location fails the build', async () => {
-  const contents = "import './tools/flash/build/checkout.ts';";
+  const contents = "import './tools/release/build/checkout.ts';";
   const options = { bundle: true, platform: 'node', write: false, logLevel: 'silent' } as const;
   const stdin = { contents, resolveDir: CHECKOUT };
   const attempt = build({ ...options, format: 'esm', stdin, plugins: [assetsPlugin({})] });
