@@ -3,7 +3,7 @@
 import { json } from 'node:stream/consumers';
 import type { Command } from 'commander';
 import { OPERATOR_VERBS } from '../src/roles/member/orders.ts';
-import { EXIT, ExitError } from '../tools/cli/errors.ts';
+import { EXIT, ExitError, usageError } from '../tools/cli/errors.ts';
 
 /** These send no command to a swarm. Every other command with the swarm options is guarded. */
 const UNGUARDED = ['board', 'check', 'doctor', 'ether', 'pad', 'plan', 'robot', 'sim', 'up'];
@@ -34,9 +34,8 @@ async function chooseSwarm(command: Command): Promise<void> {
   if (!isStated) {
     socket.destroy();
     const forTrial = FOR_TRIAL.includes(command.name()) ? '--trial for the trial, or ' : '';
-    throw new ExitError(
+    throw usageError(
       `roost up is running a private trial of ${config}, so nothing was sent; add ${forTrial}--no-trial for the real robots`,
-      EXIT.usage,
     );
   }
   const why = `the trial of ${config} does not answer; resume or stop roost up`;

@@ -82,25 +82,38 @@ export class Commander {
         'too many commands are waiting for a reply; try again in a few seconds',
       );
     }
-    const { swarm, ports, replyWithinMs, publish, signer = sendUnsigned } = this.options;
-    const topic = `roost/${swarm}/${target.path}/cmd/${request.verb}`;
-    const recipient = memberOf(view, target.who);
-    const payload = {
-      transaction: ports.newTransaction(),
+    const fields = {
       by,
       ...(request.reason === null ? {} : { reason: request.reason }),
       ...(target.pad === null ? {} : { pad: target.pad }),
       ...(request.moved && { moved: request.moved }),
     };
+    const isOffline = memberOf(view, target.who)?.online === false;
+    const reply = await this.ask(target, request.verb, fields, isOffline);
+    if (typeof reply === 'string') return failed('no-answer', reply);
+    const { error, code } = reply;
+    if (error !== null) return { ...failed('refused', error), ...(code && { code }) };
+    return { schemaVersion: 1, ok: true, error: null, outcome: 'ok' };
+  }
+
+  /** Sends any command, without consulting a view. Resolves to the reply, or to why there is none. */
+  async ask(
+    target: Omit<Target, 'pad'>,
+    verb: string,
+    fields: Omit<CommandPayload, 'transaction'>,
+    isOffline = false,
+  ): Promise<ReceivedReply | string> {
+    const { swarm, ports, replyWithinMs, publish, signer = sendUnsigned } = this.options;
+    const topic = `roost/${swarm}/${target.path}/cmd/${verb}`;
+    const payload = { transaction: ports.newTransaction(), ...fields };
     // All attempts share one timeout.
     const failure = Promise.withResolvers<string>();
     const fail = failure.resolve;
     const cancelTimeout = ports.after(replyWithinMs, () => {
       const seconds = Math.round(replyWithinMs / 1000);
-      const next =
-        recipient?.online === false
-          ? 'it is offline, so switch it on and try again'
-          : 'it may still execute the command';
+      const next = isOffline
+        ? 'it is offline, so switch it on and try again'
+        : 'it may still execute the command';
       fail(`${target.who} did not reply within ${seconds} s; ${next}`);
     });
     const exchange = async (attempt: CommandPayload): Promise<ReceivedReply | null> => {
@@ -120,10 +133,7 @@ export class Commander {
     };
     try {
       const reply = await signer({ recipient: target.who, topic, payload }, exchange);
-      if (reply === null) return failed('no-answer', await failure.promise);
-      const { error, code } = reply;
-      if (error !== null) return { ...failed('refused', error), ...(code && { code }) };
-      return { schemaVersion: 1, ok: true, error: null, outcome: 'ok' };
+      return reply ?? (await failure.promise);
     } finally {
       cancelTimeout();
     }

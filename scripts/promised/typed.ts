@@ -41,7 +41,7 @@ const LITERALS: readonly (readonly [title: string, file: string, key: string])[]
   ['hub health', 'monitor/server/health.ts', 'cpuShare'],
   ['hub problem', 'monitor/host/problem-sensor.ts', 'problem'],
   ['roost up --json', 'tools/up/action.ts', 'leftOut'],
-  ['roost bench --json', 'tools/bench/plain-output.ts', 'event'],
+  ['roost bench --json', 'tools/bench/modes.ts', 'event'],
   ['roost board --json', 'sim/emulators/board/events.ts', 'schemaVersion'],
   ['roost ether --json', 'sim/emulators/ether/events.ts', 'schemaVersion'],
 ];

@@ -19,10 +19,9 @@ import { newKeyText, writeNewSecret } from '../../firmware/settings/key.ts';
 import { type KeyFile, parseKeyFile } from '../../firmware/settings/key-text.ts';
 import { newestKey } from '../../src/wire/keyring.ts';
 import { run as runJoin } from '../../tools/join/action.ts';
-import { openAdministrator } from '../../tools/keys/administrator.ts';
+import { openAdministrator, withKeyFileLock } from '../../tools/keys/administrator.ts';
 import { newMasterText } from '../../tools/keys/master.ts';
-import { changeKey } from '../../tools/rotate/action.ts';
-import { withKeyFileLock } from '../../tools/rotate/change-lock.ts';
+import { run as rotate } from '../../tools/rotate/action.ts';
 import { type AedesBroker, startAedes } from '../support/aedes-broker.ts';
 import { freePort } from '../support/free-port.ts';
 import { scratchFolder } from '../support/scratch.ts';
@@ -432,7 +431,7 @@ describe('a change of key over MQTT', () => {
     // The first command holds the lock until the members start and answer.
     const first = here('rotate');
     await until('the lock is taken', () => lockHolder() !== '');
-    const refusal = await changeKey({ config: at('swarm.yaml'), set: [] }, ['r3']).catch(
+    const refusal = await rotate({ config: at('swarm.yaml'), set: [], ids: ['r3'] }).catch(
       (error) => error,
     );
     start();

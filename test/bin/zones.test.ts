@@ -8,7 +8,7 @@ import { newKeyText } from '../../firmware/settings/key.ts';
 import { telemetryUrls } from '../../firmware/telemetry/telemetry-url.ts';
 import { newFold } from '../../monitor/host/new-fold.ts';
 import { brokerUsers } from '../../tools/broker/mosquitto/users.ts';
-import { zonesSummary } from '../../tools/check/zones-summary.ts';
+import { zonesSummary } from '../../tools/check/summary.ts';
 import { etcFilesOf } from '../../tools/flash/etc/etc-files.ts';
 import { scratchFolder } from '../support/scratch.ts';
 
@@ -31,9 +31,8 @@ function zonesOf(text: string = TEXT) {
 }
 
 test('check prints a line for each zone, and its warnings', () => {
-  const text = zonesSummary(zonesOf(TEXT.replace('../', './')), ({ zone }) =>
-    zone === 'west' ? ['it rains'] : [],
-  );
+  const [east, west] = zonesOf(TEXT.replace('../', './'));
+  const text = zonesSummary([east!, { ...west!, warnings: ['it rains'] }]);
   expect(text.replaceAll(`${folder}/`, '')).toMatchInlineSnapshot(`
     "swarm.yaml is valid: swarm orchard, 6 robots and 2 pads in 2 zones
       east  east-r1 ... east-r3 (3)  east-p1  mqtt://hub:1883
@@ -56,7 +55,7 @@ const TRAVELLED = TEXT.replace(
 
 test('a traveling robot counts once, and has the radio of each of its zones', () => {
   const zones = zonesOf(TRAVELLED);
-  const text = zonesSummary(zones, () => []);
+  const text = zonesSummary(zones);
   expect(text.split('\n').slice(0, 3).join('\n').replace(`${folder}/`, '')).toMatchInlineSnapshot(`
     "swarm.yaml is valid: swarm orchard, 7 robots and 2 pads in 2 zones
       east  east-r1 ... east-r3 (3), visited by courier                  east-p1  mqtt://hub:1883

@@ -34,7 +34,7 @@ export const ENTRY_POINTS: Readonly<Record<string, readonly string[]>> = {
   sim: ['**/index', 'tour/names'],
   tools: [
     '*/options',
-    'cli/{arguments,disable-optimizers,errors,help,manual,shell,windows}',
+    'cli/{arguments,disable-optimizers,errors,help,say,windows}',
     'release/build/{assets,bundle,checkout,kinds,layout,licenses,native,page,parts,prebuilt}',
     'robot/{action,runner}',
     'up/{broker,running-trial}',

@@ -16,7 +16,7 @@ import {
   shownPath,
   type WiredBoardConfig,
 } from '../../firmware/config/index.ts';
-import { ConfigError, commandFor, StoreError } from '../../firmware/index.ts';
+import { ConfigError, commandFor, onFile, StoreError } from '../../firmware/index.ts';
 import type { MemberEnd } from '../../firmware/member/index.ts';
 import { acquireIdentity, IdentityTaken } from '../../firmware/store/index.ts';
 import { errorMessage } from '../../src/common/format.ts';
@@ -24,7 +24,6 @@ import { isRobot } from '../../src/protocol/index.ts';
 import { EXIT, type ExitCode, ExitError, usageError } from '../cli/errors.ts';
 import { FACT_OPTIONS, type PhysicalFacts } from '../cli/questions.ts';
 import { say } from '../cli/say.ts';
-import { onFile } from '../cli/shell.ts';
 import { knownAddress } from '../shell/ssh/known-address.ts';
 import { BoardAway } from './boards/board-session.ts';
 import { Lifetime } from './lifetime.ts';

@@ -9,10 +9,8 @@ import { calibratedRatio } from '../../hardware/drivers/battery-calibration.ts';
 import { writeCalibration } from './board-file.ts';
 import type { PadBench } from './boards/pad-bench.ts';
 import type { RobotBench } from './boards/robot-bench.ts';
-import { type BenchContext, waitFor } from './context.ts';
-import { confirm, DONE, failed, type Outcome } from './dialog.ts';
+import { type BenchContext, confirm, DONE, failed, type Outcome, waitFor } from './context.ts';
 import { formatAmps } from './rows.ts';
-import { measureWorkingVolts, WORKING_VOLTS_START } from './working-volts.ts';
 
 /** Readings are averaged over this time, because one ADC step is 15 mV of battery voltage. */
 const LISTEN_MS = 2000;
@@ -72,6 +70,34 @@ export async function calibrateWork(context: BenchContext<RobotBench>): Promise<
   if (volts === 'no-reading') return failed('no reading from the battery sensor', 'timeout');
   dialog.print(`add this line under battery in the board file: workingVolts: ${volts}`);
   return DONE;
+}
+
+/** The charger's lift fades within the first minutes. The median of the rest ignores load peaks. */
+const MEASUREMENT = { seconds: 300, lastSeconds: 120, minReadings: 30 } as const;
+
+export const WORKING_VOLTS_START =
+  'measuring for 5 minutes; the robot must come straight from a full charge, and do its usual work';
+
+interface VoltageSource {
+  /** Null without a reading. */
+  read(): number | null;
+  /** Resolves to false if the operator has canceled the measurement. */
+  wait(ms: number): Promise<boolean>;
+}
+
+/** Measures `workingVolts`: the voltage that a battery shows at work, shortly after a full charge. */
+export async function measureWorkingVolts({
+  read,
+  wait,
+}: VoltageSource): Promise<number | 'canceled' | 'no-reading'> {
+  const readings: (number | null)[] = [];
+  while (readings.length < MEASUREMENT.seconds) {
+    if (!(await wait(1000))) return 'canceled';
+    readings.push(read());
+  }
+  const last = readings.slice(-MEASUREMENT.lastSeconds).filter((volts) => volts !== null);
+  if (last.length < MEASUREMENT.minReadings) return 'no-reading';
+  return Number(last.sort((a, b) => a - b)[last.length >> 1]!.toFixed(2));
 }
 
 interface ZeroTarget {

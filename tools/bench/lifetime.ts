@@ -4,7 +4,7 @@
  */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import { EXIT, type ExitCode, ExitError, fail } from '../cli/errors.ts';
+import { EXIT, type ExitCode, ExitError, fail, onStopSignal } from '../cli/errors.ts';
 import type { BenchOptions } from './request.ts';
 
 /** Limits each cleanup step, so that an unresponsive board cannot block the exit. */
@@ -20,8 +20,7 @@ export class Lifetime {
     this.interruptedCode = args.length === 0 && record === undefined ? EXIT.done : EXIT.timeout;
     // The promise may reject before it is awaited.
     this.interruption.promise.catch(() => {});
-    for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
-      process.on(signal, () => this.interrupt());
+    onStopSignal(() => this.interrupt());
     // The default handlers would exit immediately and leave the motors on.
     process.stdout.removeAllListeners('error');
     process.stdout.on('error', (error: NodeJS.ErrnoException) =>

@@ -3,10 +3,10 @@
 import { createInterface } from 'node:readline';
 import type { RobotFields, RobotOrder } from '../../hardware/program/messages.ts';
 import { EXIT, type ExitCode } from '../cli/errors.ts';
+import { measureWorkingVolts, WORKING_VOLTS_START } from './calibrate.ts';
 import type { Operator } from './request.ts';
 import { type HarnessOptions, ProgramHarness, START_MS } from './trial/harness.ts';
 import { TurnCanceled, type Turns, TurnUnconfirmed, type Waiting } from './turn/turns.ts';
-import { measureWorkingVolts, WORKING_VOLTS_START } from './working-volts.ts';
 
 interface ManualTestOptions
   extends Omit<HarnessOptions, 'onNotice' | 'onStderr' | 'onLine' | 'onLost'> {

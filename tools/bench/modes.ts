@@ -7,7 +7,6 @@ import { type BenchReadings, isComplete } from './boards/readings.ts';
 import type { RobotBench } from './boards/robot-bench.ts';
 import { type BenchContext, waitFor } from './context.ts';
 import { MAX_ON_SECONDS } from './parse.ts';
-import { jsonOutput, readingsLine, rowsText, type Streams, textOutput } from './plain-output.ts';
 import type { Operator } from './request.ts';
 import { padRows, type Row, robotRows } from './rows.ts';
 import { Session, type SessionDialog } from './session.ts';
@@ -54,8 +53,7 @@ export async function runPipedCommands(bench: Bench): Promise<ExitCode> {
 /** Prints readings until the process is interrupted. */
 export async function streamJson({ id, context, operator, onEnd }: Bench): Promise<never> {
   await waitForReadings({ context });
-  const printReadings = (): void =>
-    operator.write(readingsLine(id, context.bench.readings(), Date.now()));
+  const printReadings = (): void => operator.write(readingsLine(id, context.bench.readings()));
   printReadings();
   const timer = setInterval(printReadings, JSON_EVERY_MS);
   onEnd(() => clearInterval(timer));
@@ -92,17 +90,18 @@ export async function runPanel(bench: Bench): Promise<ExitCode> {
   });
 }
 
+/** Data goes to the operator's stdout, as text or JSON lines. Questions and failures go to stderr. */
 function plainOutput(
   { id, context, operator }: Bench,
   { json }: { readonly json: boolean },
 ): SessionDialog {
-  const streams: Streams = {
-    out: (text) => operator.write(text),
-    err: (text) => void process.stderr.write(text),
+  return {
+    print: (text) => operator.write(json ? jsonLine({ event: 'said', id, text }) : `${text}\n`),
+    show: (readings) =>
+      operator.write(json ? readingsLine(id, readings) : rowsText(rowsOf(context.bench, readings))),
+    question: (text) => text !== null && process.stderr.write(`${text}\n`),
+    failed: (text) => process.stderr.write(`roost: ${text}\n`),
   };
-  return json
-    ? jsonOutput(streams, id, Date.now)
-    : textOutput(streams, (readings) => rowsOf(context.bench, readings));
 }
 
 function rowsOf(bench: RobotBench | PadBench, readings: BenchReadings = bench.readings()): Row[] {
@@ -124,4 +123,17 @@ function takeLines(session: Session, { operator, onEnd }: Bench): void {
   input.on('line', (line) => session.type(line));
   input.on('close', () => session.end());
   onEnd(() => input.close());
+}
+
+export function rowsText(rows: readonly Row[]): string {
+  const width = Math.max(...rows.map(({ label }) => label.length));
+  return rows.map(({ label, text }) => `${label.padEnd(width)}  ${text}\n`).join('');
+}
+
+export function readingsLine(id: string, readings: BenchReadings): string {
+  return jsonLine({ event: 'readings', id, t: Date.now(), ...readings });
+}
+
+function jsonLine(fields: object): string {
+  return `${JSON.stringify({ schemaVersion: 1, ...fields })}\n`;
 }

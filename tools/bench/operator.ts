@@ -2,14 +2,22 @@
 
 import { PassThrough, type Readable } from 'node:stream';
 import { configuredLeaveMs } from '../../firmware/body/index.ts';
-import { loadSwarm, type SwarmConfig, shownPath } from '../../firmware/config/index.ts';
+import {
+  configError,
+  expandIds,
+  loadSwarm,
+  type Path,
+  type SwarmConfig,
+  shownPath,
+  valueAt,
+} from '../../firmware/config/index.ts';
 import { ConfigError, swarmCommand } from '../../firmware/index.ts';
 import type { Pose } from '../../hardware/ros2/board.ts';
 import { confirmation } from '../cli/confirm.ts';
-import { say } from '../cli/say.ts';
+import { say, warn } from '../cli/say.ts';
+import { Editor } from '../swarm-file/editor.ts';
 import { type SavedPose, savePose } from './record/save-pose.ts';
 import type { BenchOptions, Operator } from './request.ts';
-import { saveLeaveMs } from './trial/save-leave.ts';
 import { recommendedLeaveMs } from './trial/verdict.ts';
 
 export class LocalOperator implements Operator {
@@ -70,11 +78,35 @@ export class LocalOperator implements Operator {
       say(`saved leaveMs: ${leaveMs}; to update the boards, run: ${flash}`);
     } catch (error) {
       if (save || !(error instanceof ConfigError)) throw error;
-      say(`warning: ${error.message}`);
+      warn(error.message);
     }
   }
 }
 
 function notSaved(what: string, id: string): string {
   return `${what} is not saved, because this board has only a copy of the swarm file; run the bench on your computer with --ssh, or enter it under the board of ${id} in the original, and flash again`;
+}
+
+/**
+ * The value also applies to the robots that share this one's entry or anchor. Throws ConfigError and
+ * leaves the file unchanged on any problem.
+ */
+export function saveLeaveMs(config: SwarmConfig, id: string, leaveMs: number): void {
+  const editor = new Editor(shownPath(config.file));
+  const at = boardPath(editor, config.zone, id);
+  const fix = `set leaveMs: ${leaveMs} manually`;
+  if (at === null || !editor.setShared([...at, 'leaveMs'], leaveMs))
+    throw configError(editor.path, `cannot edit the board of ${id}`, fix);
+  editor.validate(config, `leaveMs: ${leaveMs}`);
+  editor.save();
+}
+
+function boardPath(editor: Editor, zone: string, id: string): Path | null {
+  const path = editor.pathIn(zone, 'robots');
+  const robots = editor.get(path);
+  // Identical robots share one entry.
+  if (!Array.isArray(robots)) return [...path, 'board'];
+  const { list, written } = expandIds(robots, path);
+  const index = written[list.findIndex((robot) => String(valueAt(robot, ['id'])) === id)];
+  return index === undefined ? null : [...path, index, 'board'];
 }

@@ -2,7 +2,7 @@
 
 import { type Command, Option } from 'commander';
 import { commaSeparated } from '../cli/arguments.ts';
-import { addSwarmOptions } from '../cli/shared-options.ts';
+import { addSwarmOptions, lazily } from '../cli/shared-options.ts';
 
 const HELP = `
 Only one process can use a board at a time. On a flashed board, the bench stops the service
@@ -59,7 +59,5 @@ export function addBenchCommand(program: Command): void {
     )
     .addOption(new Option('--relay <operator>').choices(['terminal', 'script']).hideHelp())
     .addHelpText('after', HELP)
-    .action(async (id, args, options) => {
-      await (await import('./action.ts')).run({ id, args, set: [], ...options });
-    });
+    .action(lazily(() => import('./action.ts'), { command: 'args' }));
 }

@@ -2,12 +2,10 @@
 
 import type { DeadManResult, PadBench } from './boards/pad-bench.ts';
 import type { PadReadings } from './boards/readings.ts';
-import { type BenchContext, waitFor } from './context.ts';
-import { confirm, DONE, failed, type Outcome } from './dialog.ts';
+import { type BenchContext, confirm, DONE, failed, type Outcome, waitFor } from './context.ts';
 import { padDocking } from './docking.ts';
 import { MAX_ON_SECONDS } from './parse.ts';
-import type { StepAction } from './steps.ts';
-import { runSteps, type StepDriver } from './steps.ts';
+import { runSteps, type StepAction, type StepDriver } from './steps.ts';
 
 type PadContext = BenchContext<PadBench>;
 

@@ -9,9 +9,9 @@ import type { Ros2Board } from '../../hardware/ros2/board.ts';
 import { SAVED_ZONES } from '../../hardware/ros2/ros2-body.ts';
 import { openWebSocket } from '../../hardware/ros2/web-socket.ts';
 import { errorMessage } from '../../src/common/format.ts';
-import { EXIT, type ExitCode, ExitError } from '../cli/errors.ts';
-import { say } from '../cli/say.ts';
-import { flowText } from '../swarm-file/append-entry.ts';
+import { EXIT, type ExitCode, ExitError, usageError } from '../cli/errors.ts';
+import { say, warn } from '../cli/say.ts';
+import { flowText } from '../swarm-file/yaml-text.ts';
 import { type Measurement, measureDock, measureWaitingPose, type Place } from './record/measure.ts';
 import { RecordingError, RobotLink } from './record/robot-link.ts';
 import { type SavedPose, settingOf } from './record/save-pose.ts';
@@ -37,15 +37,12 @@ const PLACES = {
 export function recordingTarget(config: SwarmConfig, id: string, given: string | true): Target {
   const board = config.boards.get(id)!;
   if (board.kind !== 'ros2')
-    throw new ExitError(`--record applies only to ROS 2 robots; omit it for ${id}`, EXIT.usage);
+    throw usageError(`--record applies only to ROS 2 robots; omit it for ${id}`);
   const pads = usablePads(config, id);
   const pad = given === true && pads.length === 1 ? pads[0] : pads.find((one) => one === given);
   if (pad === undefined && given !== WAITING_POSE) {
     const what = given === true ? `${id} can use several pads` : `${id} has no pad '${given}'`;
-    throw new ExitError(
-      `${what}; use --record with one of: ${[...pads, WAITING_POSE].join(', ')}`,
-      EXIT.usage,
-    );
+    throw usageError(`${what}; use --record with one of: ${[...pads, WAITING_POSE].join(', ')}`);
   }
   if (pad !== undefined && Object.hasOwn(board.docks, pad))
     throw new ExitError(
@@ -87,7 +84,7 @@ export async function recordPose(options: Options): Promise<ExitCode> {
       warnings,
     };
     if (json) operator.write(`${JSON.stringify(result)}\n`);
-    else for (const warning of warnings) say(`warning: ${warning}`);
+    else for (const warning of warnings) warn(warning);
   }
 }
 

@@ -11,7 +11,6 @@ import { EXIT, type ExitCode, ExitError } from '../cli/errors.ts';
 import { FACT_OPTIONS } from '../cli/questions.ts';
 import { say } from '../cli/say.ts';
 import type { BoardShell } from '../shell/board-shell.ts';
-import { FlashError } from '../shell/flash-error.ts';
 import { openShell } from '../shell/open-shell.ts';
 import { Lifetime } from './lifetime.ts';
 import { HEARTBEAT_MS, parseRelayLine, type RelayMessage, relayLine, SILENCE_MS } from './relay.ts';
@@ -31,11 +30,11 @@ export async function benchRemotely(
 ): Promise<ExitCode> {
   const { id, ssh } = options;
   const address = { ...options, ssh: ssh === true ? undefined : ssh };
-  const shell = await openShell(address, boardOf(config, id)).catch(rethrowFlashError);
+  const shell = await openShell(address, boardOf(config, id));
   const remote = new RemoteBench(operator);
   const lifetime = new Lifetime(options);
   lifetime.onEnd(() => shell.close());
-  const running = remote.run(shell, boardArguments(options, operator)).catch(rethrowFlashError);
+  const running = remote.run(shell, boardArguments(options, operator));
   lifetime.onEnd(() => {
     if (remote.stop()) say(`stopping the bench on ${shell.shown}`);
     return running.catch(() => {});
@@ -79,11 +78,6 @@ async function exitCodeOf(
     `lost the connection to ${address}; the bench there stops within ${SILENCE_MS / 1000} s, and restarts the service of ${id}`,
     EXIT.unreachable,
   );
-}
-
-function rethrowFlashError(error: unknown): never {
-  if (!(error instanceof FlashError)) throw error;
-  throw new ExitError(error.message, error.kind === 'refused' ? EXIT.config : EXIT.unreachable);
 }
 
 class RemoteBench {

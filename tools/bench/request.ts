@@ -4,18 +4,16 @@ import type { Readable } from 'node:stream';
 import type { SwarmConfig } from '../../firmware/config/index.ts';
 import type { Pose } from '../../hardware/ros2/board.ts';
 import type { Answers } from '../cli/questions.ts';
+import type { SwarmOptions } from '../cli/shared-options.ts';
 import type { SavedPose } from './record/save-pose.ts';
 import type { Turns } from './turn/turns.ts';
 
 export const BENCH_FACTS = ['withoutTurn', 'wheelsRaised', 'docked'] as const;
 
-export interface BenchOptions extends Answers {
+export interface BenchOptions extends Answers, SwarmOptions {
   readonly id: string;
   /** A single command. Empty for the panel. */
   readonly args: readonly string[];
-  readonly config: string;
-  readonly set: readonly string[];
-  readonly json?: boolean | undefined;
   /** Tests a robot's own program with every case that a swarm can produce. */
   readonly check?: boolean | undefined;
   readonly save?: boolean | undefined;

@@ -3,12 +3,10 @@
 import { formatSeconds } from '../../src/common/format.ts';
 import type { RobotReadings } from './boards/readings.ts';
 import type { MoveResult, RobotBench } from './boards/robot-bench.ts';
-import type { BenchContext } from './context.ts';
-import { confirm, DONE, failed, type Outcome } from './dialog.ts';
+import { type BenchContext, confirm, DONE, failed, type Outcome } from './context.ts';
 import { robotDocking } from './docking.ts';
 import type { MotorCommand } from './parse.ts';
-import type { StepAction } from './steps.ts';
-import { runSteps, type StepDriver } from './steps.ts';
+import { runSteps, type StepAction, type StepDriver } from './steps.ts';
 
 type RobotContext = BenchContext<RobotBench>;
 

@@ -3,12 +3,11 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { openPadMemory, openRobot, usablePads } from '../../firmware/body/index.ts';
 import { findMember, shownPath } from '../../firmware/config/index.ts';
-import { monotonicClock } from '../../firmware/index.ts';
+import { monotonicClock, onFile } from '../../firmware/index.ts';
 import type { Ros2Board } from '../../hardware/ros2/board.ts';
 import type { BodyReport } from '../../src/roles/index.ts';
 import { EXIT, ExitError } from '../cli/errors.ts';
-import { say as notify } from '../cli/say.ts';
-import { onFile, withInvokedCommand } from '../cli/shell.ts';
+import { say as notify, withInvokedCommand } from '../cli/say.ts';
 import { type CheckResult, drivingNotice, printVerdict } from './program.ts';
 import type { TestContext } from './request.ts';
 import { checkRos2Robot } from './trial/ros2-check.ts';

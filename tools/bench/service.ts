@@ -9,7 +9,7 @@ import { EXIT, ExitError } from '../cli/errors.ts';
 import { say } from '../cli/say.ts';
 import { textOf } from '../doctor/board/files.ts';
 import { installation, installedMember } from '../doctor/board/installed.ts';
-import { mayOpen } from '../doctor/may-open.ts';
+import { mayOpen } from '../doctor/machine.ts';
 
 /**
  * Keeps the unit stopped until stdin closes, which also happens if the bench is killed or loses its

@@ -8,8 +8,14 @@ import { BoardAway } from './boards/board-session.ts';
 import type { PadBench } from './boards/pad-bench.ts';
 import type { RobotBench } from './boards/robot-bench.ts';
 import { calibrate, calibrateWork, zero } from './calibrate.ts';
-import type { BenchContext } from './context.ts';
-import { type Dialog, DONE, type Failure, failed, type Outcome } from './dialog.ts';
+import {
+  type BenchContext,
+  type Dialog,
+  DONE,
+  type Failure,
+  failed,
+  type Outcome,
+} from './context.ts';
 import { closeRelay, dockPad, openRelay, testPadDeadMan } from './pad-commands.ts';
 import { type BenchCommand, helpLines, parseBench } from './parse.ts';
 import { dockRobot, runMotors, testRobotDeadMan } from './robot-commands.ts';

@@ -5,8 +5,7 @@
 
 import type { LedPattern } from '../../hardware/drivers/led-patterns.ts';
 import { formatSeconds, plural } from '../../src/common/format.ts';
-import { type BenchContext, waitFor } from './context.ts';
-import { confirm, DONE, failed, type Outcome } from './dialog.ts';
+import { type BenchContext, confirm, DONE, failed, type Outcome, waitFor } from './context.ts';
 
 export type StepAction =
   | { readonly do: 'nothing' }

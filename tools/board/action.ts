@@ -3,8 +3,12 @@
  * pads. Members drive them exactly as they drive real boards.
  */
 
-import type { SwarmConfig } from '../../firmware/config/index.ts';
-import { loadSwarm, readBoardFile, shippedBoardFile } from '../../firmware/config/index.ts';
+import {
+  loadSwarm,
+  readBoardFile,
+  type SwarmConfig,
+  shippedBoardFile,
+} from '../../firmware/config/index.ts';
 import { realTimeline } from '../../firmware/index.ts';
 import type { PadBoard, RobotBoard } from '../../hardware/board/board.ts';
 import {
@@ -14,16 +18,14 @@ import {
   jsonLine,
   textLine,
 } from '../../sim/emulators/board/index.ts';
-import { PortError } from '../../sim/emulators/pty/index.ts';
 import { plural } from '../../src/common/format.ts';
 import { listedPads, listedRobots } from '../../src/protocol/index.ts';
-import { EXIT, ExitError } from '../cli/errors.ts';
-import { readCommands } from '../cli/typed-commands.ts';
+import { runUntilQuit } from '../cli/emulator.ts';
+import { EXIT, ExitError, usageError } from '../cli/errors.ts';
+import type { SwarmOptions } from '../cli/shared-options.ts';
 import { firmwareText, hexFile } from '../flash/firmware-text.ts';
 
-interface BoardCommand {
-  readonly config: string;
-  readonly set: readonly string[];
+interface BoardCommand extends SwarmOptions {
   /** Port path for a single board. By default all boards of the swarm are simulated. */
   readonly pty?: string | undefined;
   /** With `pty`: a board file, or the name of a shipped one. */
@@ -39,7 +41,6 @@ interface BoardCommand {
   /** Driving time from a robot's work area to the contacts. */
   readonly driveMs: number;
   readonly seed: number;
-  readonly json?: boolean | undefined;
 }
 
 interface BoardSetup {
@@ -52,31 +53,24 @@ export async function run(command: BoardCommand): Promise<void> {
   const timeline = realTimeline();
   const { nowMs: startMs } = timeline;
   const monoAheadMs = Number(process.hrtime.bigint()) / 1e6 - timeline.nowMs;
-  const ended = Promise.withResolvers<void>();
-  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, ended.resolve);
-  const emulator = await BoardEmulator.open({
-    members,
-    bodies,
-    speed: command.speed,
-    charge: command.battery / 100,
-    driveMs: command.driveMs,
-    seed: command.seed,
-    timeline,
-    hexOf: firmwareText,
-    onEvent: (event, atMs) => {
-      const line = command.json
-        ? jsonLine(event, atMs + monoAheadMs)
-        : textLine(event, atMs - startMs);
-      process.stdout.write(`${line}\n`);
-    },
-  }).catch((error: unknown) => {
-    throw error instanceof PortError ? new ExitError(error.message, EXIT.unreachable) : error;
-  });
-  process.on('exit', () => emulator.destroy());
-  readCommands((line) => emulator.command(line), ended.resolve);
-  process.stderr.write(`board: ${plural(members.length, 'board')} ready\n`);
-
-  await ended.promise;
+  const open = () =>
+    BoardEmulator.open({
+      members,
+      bodies,
+      speed: command.speed,
+      charge: command.battery / 100,
+      driveMs: command.driveMs,
+      seed: command.seed,
+      timeline,
+      hexOf: firmwareText,
+      onEvent: (event, atMs) => {
+        const line = command.json
+          ? jsonLine(event, atMs + monoAheadMs)
+          : textLine(event, atMs - startMs);
+        process.stdout.write(`${line}\n`);
+      },
+    });
+  const emulator = await runUntilQuit(open, `board: ${plural(members.length, 'board')} ready`);
   emulator.end();
   timeline.close();
   process.exit(EXIT.done);
@@ -90,10 +84,7 @@ export function boardSetupOf(command: BoardCommand): BoardSetup {
 function swarmSetup(command: BoardCommand): BoardSetup {
   const { config: file, set, board } = command;
   if (board !== undefined) {
-    throw new ExitError(
-      '--board requires --pty PATH, because it applies to a single board',
-      EXIT.usage,
-    );
+    throw usageError('--board requires --pty PATH, because it applies to a single board');
   }
   const config = loadSwarm(file, { set });
   const { roster } = config;

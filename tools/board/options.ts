@@ -3,7 +3,7 @@
 import type { Command } from 'commander';
 import { MAX_BUDGET } from '../../sim/index.ts';
 import { duration, positiveNumber, wholeNumber } from '../cli/arguments.ts';
-import { addSwarmOptions } from '../cli/shared-options.ts';
+import { addSwarmOptions, lazily } from '../cli/shared-options.ts';
 
 const HELP = `
 While it runs, you can type commands to inject faults, such as a welded relay or an unplugged board. Type help to list them.
@@ -36,7 +36,5 @@ export function addBoardCommand(program: Command): void {
     .option('--seed <number>', 'random seed for sensor noise', wholeNumber(0, MAX_BUDGET), 1)
     .option('--json', 'print events as JSON, one object per line')
     .addHelpText('after', HELP)
-    .action(async ({ drive: driveMs, ...options }) => {
-      await (await import('./action.ts')).run({ set: [], driveMs, ...options });
-    });
+    .action(lazily(() => import('./action.ts'), { drive: 'driveMs' }));
 }

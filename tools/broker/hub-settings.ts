@@ -15,6 +15,7 @@ import {
   udpAddressesOf,
 } from '../../firmware/config/index.ts';
 import type { BrokerAddress } from '../../firmware/mqtt/index.ts';
+import { radioBrokerUrls } from '../../firmware/radio/index.ts';
 import { bracketed } from '../../src/common/format.ts';
 
 /** Top-level settings of a swarm file, as they are written. */
@@ -34,6 +35,11 @@ export function hostAndPort(host: string, port: number): string {
 
 export function secureBrokerUrl(host: string, port: number = BROKER_PORT): string {
   return `mqtts://${hostAndPort(host, port)}`;
+}
+
+/** Each URL once, those of the radio first. */
+export function brokerUrlsOf({ links, telemetry }: SwarmConfig): string[] {
+  return [...new Set([...radioBrokerUrls(links), ...(telemetry?.urls ?? [])])];
 }
 
 /** The broker that the swarm file names for telemetry, or else for the radio. */

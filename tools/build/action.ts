@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { shownPath } from '../../firmware/config/index.ts';
 import { formatBytes, plural } from '../../src/common/format.ts';
 import { EXIT, ExitError } from '../cli/errors.ts';
-import { ARCHITECTURES, type Architecture } from '../flash/command.ts';
+import { printJson } from '../cli/say.ts';
 import { buildRelease, packageFile } from '../release/build/build-release.ts';
 import {
   type ContentGroup,
@@ -14,9 +14,8 @@ import {
   contentGroups,
   contentsText,
 } from '../release/build/contents.ts';
-import { SBOM_FILE } from '../release/build/layout.ts';
+import { ARCHITECTURES, type Architecture, SBOM_FILE } from '../release/build/layout.ts';
 import { PACKAGE_KINDS } from '../release/build/packages.ts';
-import { FlashError } from '../shell/flash-error.ts';
 
 interface BuildCommand {
   /** Defaults to all architectures. */
@@ -49,7 +48,7 @@ export async function run({ arch, out, json }: BuildCommand): Promise<void> {
     releases.push(release);
     if (!json) process.stdout.write(releaseText(release));
   }
-  if (json) process.stdout.write(`${JSON.stringify({ schemaVersion: 1, releases })}\n`);
+  if (json) printJson({ schemaVersion: 1, releases });
 }
 
 function makeFolder(out: string): void {
@@ -66,11 +65,7 @@ function makeFolder(out: string): void {
 }
 
 async function buildOne(arch: Architecture, out: string): Promise<BuiltRelease> {
-  const tree = await buildRelease({ arch, log }).catch((error: unknown) => {
-    if (error instanceof FlashError)
-      throw new ExitError(error.message, EXIT.unreachable, { cause: error });
-    throw error;
-  });
+  const tree = await buildRelease({ arch, log });
   const { version } = tree.manifest;
   const contents = await contentFiles(tree);
   const files: WrittenFile[] = [];

@@ -1,7 +1,8 @@
 /** Arguments, options and help of `roost build`. */
 
 import { type Command, Option } from 'commander';
-import { ARCHITECTURES } from '../flash/command.ts';
+import { lazily } from '../cli/shared-options.ts';
+import { ARCHITECTURES } from '../release/build/layout.ts';
 
 export function addBuildCommand(program: Command): void {
   program
@@ -12,7 +13,5 @@ export function addBuildCommand(program: Command): void {
     )
     .option('--out <folder>', 'output directory', 'dist')
     .option('--json', 'print the result as JSON')
-    .action(async (options) => {
-      await (await import('./action.ts')).run(options);
-    });
+    .action(lazily(() => import('./action.ts')));
 }

@@ -3,7 +3,7 @@
 import type { BatterySetting, SwarmConfig } from '../../firmware/config/index.ts';
 import { formatDuration } from '../../src/common/format.ts';
 
-type Row = [name: string, text: string];
+export type Row = [name: string, text: string];
 type Charging = SwarmConfig['charging'];
 
 export function chargingRows({ charging, batteries = [] }: SwarmConfig): Row[] {

@@ -1,7 +1,7 @@
 /** Arguments, options and help of `roost check`. */
 
 import { type Command, Option } from 'commander';
-import { addSwarmOptions } from '../cli/shared-options.ts';
+import { addSwarmOptions, lazily } from '../cli/shared-options.ts';
 
 export function addCheckCommand(program: Command): void {
   addSwarmOptions(program.command('check'))
@@ -19,7 +19,5 @@ export function addCheckCommand(program: Command): void {
         'print the cached configuration for a member of this release whose swarm file is at this path',
       ).hideHelp(),
     )
-    .action(async (options) => {
-      await (await import('./action.ts')).run({ set: [], ...options });
-    });
+    .action(lazily(() => import('./action.ts')));
 }

@@ -12,7 +12,7 @@ import {
   writtenGuard,
 } from '../../firmware/config/index.ts';
 import type { SignedName } from '../../firmware/telemetry/index.ts';
-import { flowText } from '../swarm-file/append-entry.ts';
+import { flowText } from '../swarm-file/yaml-text.ts';
 
 type Settings = Record<string, unknown>;
 

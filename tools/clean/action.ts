@@ -1,7 +1,6 @@
 /** `roost clean`: clears the retained messages that former members left on the broker. */
 
-import type { SwarmConfig } from '../../firmware/config/index.ts';
-import { loadZones, shownPath } from '../../firmware/config/index.ts';
+import { loadZones, type SwarmConfig, shownPath } from '../../firmware/config/index.ts';
 import { ADMINISTRATOR_USER, brokerCredentials, newProbeTopic } from '../../firmware/mqtt/index.ts';
 import { availabilityTopic, telemetryUrls, vdaTopics } from '../../firmware/telemetry/index.ts';
 import { plainLine } from '../../src/common/plain-text.ts';
@@ -18,12 +17,11 @@ import {
   usualTopics,
 } from '../broker/clean/leftovers.ts';
 import { testRetained } from '../broker/features.ts';
-import { EXIT, ExitError } from '../cli/errors.ts';
-import { say } from '../cli/say.ts';
+import { EXIT, ExitError, usageError } from '../cli/errors.ts';
+import { printJson, say } from '../cli/say.ts';
+import type { SwarmOptions } from '../cli/shared-options.ts';
 
-interface CleanOptions {
-  readonly config: string;
-  readonly set: readonly string[];
+interface CleanOptions extends SwarmOptions {
   /** Only lists what would be cleared. */
   readonly dryRun?: boolean;
   /** Also clears the topics of members in the swarm file. */
@@ -32,7 +30,6 @@ interface CleanOptions {
   readonly force?: boolean;
   /** Former members to look for by name. */
   readonly member?: readonly string[];
-  readonly json?: boolean;
 }
 
 export async function run(options: CleanOptions): Promise<void> {
@@ -40,7 +37,7 @@ export async function run(options: CleanOptions): Promise<void> {
   const config = wholeSwarm(zones);
   const invalid = options.member?.find((id) => !NAME_PATTERN.test(id));
   if (invalid !== undefined)
-    throw new ExitError(`--member ${plainLine(invalid)}: not a valid member ID`, EXIT.usage);
+    throw usageError(`--member ${plainLine(invalid)}: not a valid member ID`);
   if (zones.every(({ telemetry }) => telemetry === null)) {
     throw new ExitError(
       `${shownPath(config.file)} has no telemetry broker, so there is nothing to clean; ` +
@@ -48,15 +45,11 @@ export async function run(options: CleanOptions): Promise<void> {
       EXIT.config,
     );
   }
-  const broker = await openCleanBroker({
+  await using broker = await openCleanBroker({
     url: telemetryUrls(zones),
     credentials: brokerCredentials(config, ADMINISTRATOR_USER),
   });
-  try {
-    await clean(broker, config, options);
-  } finally {
-    await broker.close();
-  }
+  await clean(broker, config, options);
 }
 
 /** Merges the rosters of all zones, because topics name the member but not its zone. */
@@ -88,7 +81,7 @@ async function clean(
 
   if (json) {
     const document = { schemaVersion: 1, swarm: config.swarm, dryRun, topics, online, complete };
-    process.stdout.write(`${JSON.stringify(document, null, 2)}\n`);
+    printJson(document, 2);
   } else {
     printTopics(topics, dryRun);
     if (online.length > 0 && dryRun) say(`currently online: ${online.map(plainLine).join(', ')}`);

@@ -1,7 +1,7 @@
 /** Arguments, options and help of `roost clean`. */
 
 import type { Command } from 'commander';
-import { addSwarmOptions } from '../cli/shared-options.ts';
+import { addSwarmOptions, lazily } from '../cli/shared-options.ts';
 
 const HELP = `
 The broker retains the last messages of each robot and pad, so a renamed or
@@ -17,7 +17,5 @@ export function addCleanCommand(program: Command): void {
     .option('--member <id...>', 'also check these former members (required on RabbitMQ)')
     .option('--json', 'print the result as JSON')
     .addHelpText('after', HELP)
-    .action(async (options) => {
-      await (await import('./action.ts')).run({ set: [], ...options });
-    });
+    .action(lazily(() => import('./action.ts')));
 }

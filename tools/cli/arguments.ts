@@ -6,7 +6,7 @@ import { InvalidArgumentError } from 'commander';
 import { MAX_BODY_SPEED, parseBrokerUrl } from '../../firmware/config/choices.ts';
 import type { Shard } from '../../sim/campaign/index.ts';
 import { durationAmbiguity, parseDuration, parseTime } from '../../src/common/duration.ts';
-import { EXIT, ExitError } from './errors.ts';
+import { usageError } from './errors.ts';
 
 /** Collects the values of a repeatable option. */
 export function collect(text: string, earlier: readonly string[] = []): string[] {
@@ -94,7 +94,7 @@ export function brokerUrl(text: string): string {
   const address = parseBrokerUrl(text);
   if (typeof address !== 'string') return text;
   // Commander would repeat the argument in its message, including the password.
-  if (text.includes('@')) throw new ExitError(`invalid --broker URL: ${address}`, EXIT.usage);
+  if (text.includes('@')) throw usageError(`invalid --broker URL: ${address}`);
   throw new InvalidArgumentError(`${address}.`);
 }
 
@@ -113,7 +113,7 @@ export function rejectTypographicDashes(args: readonly string[]): void {
   if (option === undefined) return;
   const name = option.slice(1).replace(/^-/, '');
   const meant = name.length === 1 ? `-${name}` : `--${name}`;
-  throw new ExitError(`'${option}' starts with a typographic dash; use ${meant}`, EXIT.usage);
+  throw usageError(`'${option}' starts with a typographic dash; use ${meant}`);
 }
 
 /** An id may start with a dash, and the parser then reports it as an unknown option. */

@@ -1,7 +1,9 @@
-/** Asks the user to confirm a statement. */
+/** Asks the user on the terminal: to confirm a statement, or for a secret. */
 
 import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
+import type { ReadStream, WriteStream } from 'node:tty';
+import { usageError } from './errors.ts';
 import { type Answers, type Confirm, isAnswered } from './questions.ts';
 
 /** An empty answer, the end of input and a missing terminal all mean no. */
@@ -35,4 +37,46 @@ async function nextLine(input: Readable): Promise<string | null> {
   const { value = null } = await lines[Symbol.asyncIterator]().next();
   lines.close();
   return value;
+}
+
+/** Echoes nothing, and rejects with an ExitError on Ctrl-C. The prompt goes to stderr, since stdout is for data. */
+export function askSecret(
+  question: string,
+  input: Pick<
+    ReadStream,
+    'setRawMode' | 'on' | 'off' | 'resume' | 'pause' | 'setEncoding'
+  > = process.stdin,
+  output: Pick<WriteStream, 'write'> = process.stderr,
+): Promise<string> {
+  return new Promise((resolve, reject) => {
+    let typed = '';
+    const end = (): void => {
+      input.off('data', onData);
+      input.setRawMode(false);
+      input.pause();
+      output.write('\n');
+    };
+    const onData = (text: string | Buffer): void => {
+      for (const key of String(text)) {
+        if (key === '\r' || key === '\n') {
+          end();
+          resolve(typed);
+          return;
+        }
+        if (key === '\u0003' || key === '\u0004') {
+          end();
+          reject(usageError('canceled; nothing was changed'));
+          return;
+        }
+        if (key === '\u007f' || key === '\b') typed = [...typed].slice(0, -1).join('');
+        else if (key === '\u0015') typed = '';
+        else typed += key;
+      }
+    };
+    output.write(question);
+    input.setEncoding('utf8');
+    input.setRawMode(true);
+    input.on('data', onData);
+    input.resume();
+  });
 }

@@ -10,7 +10,7 @@ import {
   writesToJournal,
 } from '../../firmware/index.ts';
 import { plainLines } from '../../src/common/plain-text.ts';
-import { withInvokedCommand } from './shell.ts';
+import { withInvokedCommand } from './say.ts';
 
 /** The exit codes that scripts rely on. */
 export const EXIT = {
@@ -32,7 +32,7 @@ export type ExitCode = (typeof EXIT)[keyof typeof EXIT];
 
 /** Ends the command with the given exit code. The message is shown unchanged. */
 export class ExitError extends Error {
-  override readonly name = 'ExitError';
+  override readonly name: string = 'ExitError';
   readonly exitCode: ExitCode;
 
   constructor(message: string, exitCode: ExitCode, options?: ErrorOptions) {
@@ -116,4 +116,10 @@ export function guardOutput(): void {
   };
   process.stdout.on('error', onError);
   process.stderr.on('error', () => {});
+}
+
+/** Ctrl-C, a service manager and a closed terminal all ask a command to stop. */
+export function onStopSignal(stop: (signal: NodeJS.Signals) => void): void {
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
+    process.on(signal, () => stop(signal));
 }

@@ -1,5 +1,7 @@
 /** Orders the help for a new owner. What it leaves out still works, and is still completed and suggested. */
 
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { type Command, Help } from 'commander';
 
 const COMMON_COMMANDS: readonly string[] = [
@@ -48,4 +50,12 @@ export function leadHelpWith(command: Command, { examples, common }: Lead): void
       return Map.groupBy(sorted, (item) => (placeOf(item) < common.length ? COMMON : OTHER));
     },
   });
+}
+
+/** The absolute path of docs/ in the checkout or the npm package. Null on a board, which has none. */
+export function manualFolder(): string | null {
+  // In the package, this file appears to be in dist/share/tools/cli.
+  const isBundled = !existsSync(import.meta.filename);
+  const folder = join(import.meta.dirname, isBundled ? '../../../../docs' : '../../docs');
+  return existsSync(join(folder, 'README.md')) ? folder : null;
 }

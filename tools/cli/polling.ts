@@ -23,3 +23,18 @@ export async function pollUntil(
   const endMs = nowMs() + limitMs;
   while (!isDone() && nowMs() < endMs) await sleep(everyMs);
 }
+
+/** Reads until a value `isDone`, at least once. After `limitMs`, it resolves to the last one. */
+export async function pollFor<T>(
+  read: () => Promise<T>,
+  isDone: (value: T) => boolean,
+  limitMs: number,
+  everyMs = 1000,
+): Promise<T> {
+  const endMs = performance.now() + limitMs;
+  for (;;) {
+    const value = await read();
+    if (isDone(value) || performance.now() > endMs) return value;
+    await setTimeout(everyMs);
+  }
+}

@@ -1,18 +1,15 @@
 /** Watches and commands the robots of a zone through their telemetry broker. */
-import { randomUUID } from 'node:crypto';
+
 import type { SwarmConfig } from '../../firmware/config/index.ts';
 import { ConfigError } from '../../firmware/index.ts';
 import { brokerCredentials, MONITOR_USER, openToolLink } from '../../firmware/mqtt/index.ts';
-import { commandSigner, telemetryUrls } from '../../firmware/telemetry/index.ts';
+import { telemetryUrls } from '../../firmware/telemetry/index.ts';
+import type { Commander } from '../../monitor/server/commander.ts';
 import { parseObject } from '../../src/common/json.ts';
 import { byName, FLAG, fields, list, maybe, orNull, TEXT, WHOLE } from '../../src/common/shape.ts';
 import { allRobots, hasController, rollCallMs } from '../../src/protocol/index.ts';
-import {
-  type CommandPayload,
-  type ReceivedReply,
-  receivedReply,
-} from '../../src/runtime/command-sender.ts';
 import { REAL_TIME } from '../cli/polling.ts';
+import { newCommander } from './commander.ts';
 import { GATHER_MS, type ShownState, shownStateOf, type ZoneClient } from './zone-states.ts';
 
 export interface ZoneConnection extends ZoneClient {
@@ -55,7 +52,7 @@ export function openZoneConnection(
   };
   const latest = new Map<string, ShownState>();
   const offline = new Set<string>();
-  const waiting = new Map<string, (reply: ReceivedReply) => void>();
+  const commander: Commander = newCommander([config], ANSWER_MS, warn, () => link);
   const link = openToolLink({
     url: telemetryUrls([config]),
     credentials: brokerCredentials(config, MONITOR_USER),
@@ -73,12 +70,12 @@ export function openZoneConnection(
     ],
     backlogBytes: BACKLOG_BYTES,
     onMessage: (topic, payload) => {
-      const said = parseObject(new TextDecoder().decode(payload));
+      if (commander.takes(topic)) return void commander.take(topic, payload);
+      const text = new TextDecoder().decode(payload);
+      const said = parseObject(text);
       const [, , kind, id = ''] = topic.split('/');
       const member = `${kind}/${id}`;
-      if (topic.endsWith('/reply')) waiting.get(String(said.transaction))?.(receivedReply(said));
-      else if (topic.endsWith('/availability'))
-        offline[new TextDecoder().decode(payload) === 'offline' ? 'add' : 'delete'](member);
+      if (topic.endsWith('/availability')) offline[text === 'offline' ? 'add' : 'delete'](member);
       else if (said.zone === config.zone && STATE(said) === null)
         latest.set(member, shownStateOf(said));
       else latest.delete(member);
@@ -91,21 +88,6 @@ export function openZoneConnection(
       else now.delete(id);
     },
   });
-  const signer = commandSigner([config], warn);
-  const exchange = async (
-    topic: string,
-    payload: CommandPayload,
-  ): Promise<ReceivedReply | null> => {
-    const answer = Promise.withResolvers<ReceivedReply | null>();
-    waiting.set(payload.transaction, answer.resolve);
-    const timeout = setTimeout(() => answer.resolve(null), ANSWER_MS);
-    const encode = (text: string) => new TextEncoder().encode(text);
-    link.publish(encode(topic), encode(JSON.stringify(payload)), false);
-    const answered = await answer.promise;
-    clearTimeout(timeout);
-    waiting.delete(payload.transaction);
-    return answered;
-  };
   return {
     roster: config.roster,
     rollCallMs: rollCallMs(config.roster, config.timing),
@@ -117,9 +99,9 @@ export function openZoneConnection(
     triedAllNodes: () => link.triedAllNodes(),
     async ask(id, change) {
       await link.triedAllNodes();
-      const topic = `${base}/${id}/cmd/member`;
-      const payload = { transaction: randomUUID(), change, by: 'roost member' };
-      return signer({ recipient: id, topic, payload }, (attempt) => exchange(topic, attempt));
+      const target = { path: `robots/${id}`, who: id };
+      const reply = await commander.ask(target, 'member', { change, by: 'roost member' });
+      return typeof reply === 'string' ? null : reply;
     },
     close: () => link.close(),
   };

@@ -2,11 +2,11 @@
  * `roost compare`: measures Roost against classic algorithms in the simulator, or runs a small
  * experiment on one idea.
  */
+
 import { accessSync, constants, mkdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { nodeCrypto } from '../../firmware/index.ts';
 import { writeAtomically } from '../../firmware/store/index.ts';
-import type { Medium, ProfileName, Topic } from '../../sim/tour/index.ts';
 import {
   adviceFor,
   type Comparison,
@@ -20,12 +20,16 @@ import {
   exclusionRows,
   exclusionText,
   faultsWhere,
+  type Medium,
   PROFILES,
   type Profile,
+  type ProfileName,
+  type Topic,
   usualOf,
   usualSizes,
 } from '../../sim/tour/index.ts';
-import { EXIT, ExitError } from '../cli/errors.ts';
+import { usageError } from '../cli/errors.ts';
+import { printJson } from '../cli/say.ts';
 
 interface CompareCommand {
   readonly topic?: Topic;
@@ -52,9 +56,8 @@ export async function run(command: CompareCommand): Promise<void> {
     const { pictures: _, ...others } = command;
     const other = Object.entries(others).find(([, value]) => value !== undefined)?.[0];
     if (other !== undefined)
-      throw new ExitError(
+      throw usageError(
         `--pictures cannot be combined with ${other === 'topic' ? topic : `--${other}`}: remove one of them`,
-        EXIT.usage,
       );
     await drawPictures(pictures);
     return;
@@ -77,7 +80,7 @@ export async function run(command: CompareCommand): Promise<void> {
       print(json, exclusionText(profile, rows));
     }
   }
-  if (json) printJson([...exclusion, ...elections]);
+  if (json) printRows([...exclusion, ...elections]);
   if (report === undefined) return;
   const { renderComparison } = await import('../../sim/tour/report/index.ts');
   const page = renderComparison({
@@ -107,13 +110,13 @@ async function drawPictures(folder: string): Promise<void> {
   }
 }
 
-function printJson(rows: readonly (ExclusionRow | ElectionRow)[]): void {
+function printRows(rows: readonly (ExclusionRow | ElectionRow)[]): void {
   const shown = rows.map((row) => ({
     ...row,
     safeUnder: faultsWhere<string>(row, ({ safe }) => safe),
     liveUnder: faultsWhere<string>(row, ({ live }) => live),
   }));
-  process.stdout.write(`${JSON.stringify({ schemaVersion: 1, rows: shown })}\n`);
+  printJson({ schemaVersion: 1, rows: shown });
 }
 
 /** The command that repeats this comparison. */
@@ -142,9 +145,8 @@ function comparisonOf(
 function printExperiment(topic: Topic, { json, topic: _, ...options }: CompareCommand): void {
   const [first] = Object.keys(options);
   if (first !== undefined)
-    throw new ExitError(
+    throw usageError(
       `compare ${topic} does not accept --${first}: remove the option, or omit the topic to compare algorithms (roost compare --${first} ...)`,
-      EXIT.usage,
     );
   const experiment = EXPERIMENTS.find(({ name }) => name === topic)!;
   const text = experiment.run(nodeCrypto);

@@ -4,6 +4,7 @@ import { Argument, type Command, Option } from 'commander';
 import { MAX_BUDGET } from '../../sim/index.ts';
 import { MAX_COMPARED, MEDIA, PROFILE_NAMES, TOPICS } from '../../sim/tour/names.ts';
 import { wholeNumber } from '../cli/arguments.ts';
+import { lazily } from '../cli/shared-options.ts';
 
 const HELP = `
 Without a topic, the command compares mutual exclusion algorithms.
@@ -49,7 +50,5 @@ export function addCompareCommand(program: Command): void {
     )
     .option('--json', 'print the result as JSON')
     .addHelpText('after', HELP)
-    .action(async (topic, options) => {
-      await (await import('./action.ts')).run({ topic, ...options });
-    });
+    .action(lazily(() => import('./action.ts')));
 }

@@ -1,9 +1,10 @@
 /** `roost compare policies`: the same week of a busy fleet under different charging settings. */
+
 import { nodeCrypto } from '../../firmware/index.ts';
 import { comparePolicies, policyTable } from '../../sim/plan/index.ts';
 import { plural } from '../../src/common/format.ts';
 import { MAX_ROBOTS } from '../../src/protocol/index.ts';
-import { EXIT, ExitError } from '../cli/errors.ts';
+import { EXIT, usageError } from '../cli/errors.ts';
 import { progressOn } from '../sim/progress.ts';
 
 /** The options that apply to this topic. `run` rejects any other option of `roost compare`. */
@@ -22,14 +23,10 @@ const ROBOTS_PER_PAD = 17;
 export function run({ topic: _, seed = 1, robots = ROBOTS, json, ...others }: PolicyOptions): void {
   const [other] = Object.keys(others);
   if (other !== undefined)
-    throw new ExitError(
-      `compare policies does not accept --${other}: remove the option`,
-      EXIT.usage,
-    );
+    throw usageError(`compare policies does not accept --${other}: remove the option`);
   if (robots > MAX_ROBOTS)
-    throw new ExitError(
+    throw usageError(
       `a zone can have at most ${MAX_ROBOTS} robots: use --robots ${MAX_ROBOTS} or fewer`,
-      EXIT.usage,
     );
   const pads = Math.ceil(robots / ROBOTS_PER_PAD);
   const progress = progressOn(process.stderr);

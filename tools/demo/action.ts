@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { loadSwarm, writeNewKey } from '../../firmware/config/index.ts';
 import { pathArgument } from '../../firmware/index.ts';
 import { hasController } from '../../src/protocol/index.ts';
-import { EXIT, ExitError } from '../cli/errors.ts';
+import { usageError } from '../cli/errors.ts';
 import { say } from '../cli/say.ts';
 import { validateTraceOptions } from '../robot/trace-options.ts';
 import { startBroker } from '../up/broker.ts';
@@ -61,5 +61,5 @@ async function openStage(command: DemoCommand, folder: string): Promise<Stage> {
   // The plain demo starts faster without the physics.
   if (command.floor) return (await import('./floor-stage.ts')).floorStage(command, folder);
   if (command.pads === undefined) return virtualStage(command);
-  throw new ExitError('--pads applies only to the floor; add --floor', EXIT.usage);
+  throw usageError('--pads applies only to the floor; add --floor');
 }

@@ -1,15 +1,30 @@
 /** `roost demo --floor`: a program drives each robot in a room with physics. */
 
 import { randomInt } from 'node:crypto';
-import { Floor, type FloorSummary, layOut } from '../../sim/floor/index.ts';
+import { copyFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { stringify } from 'yaml';
+import { quoted } from '../../firmware/index.ts';
+import type { SwarmView } from '../../monitor/view/view.ts';
+import {
+  DOCK,
+  Floor,
+  type FloorSummary,
+  type Intentions,
+  LANE,
+  layOut,
+  ROBOT_RADIUS,
+} from '../../sim/floor/index.ts';
 import { FLOOR_LIMITS } from '../../sim/index.ts';
 import { formatDuration, plural } from '../../src/common/format.ts';
 import { median } from '../../src/common/median.ts';
-import { EXIT, ExitError } from '../cli/errors.ts';
+import type { GuardName } from '../../src/protocol/index.ts';
+import { RECOMMENDED_CHARGING } from '../../src/roles/charging/index.ts';
+import { EXIT, ExitError, usageError } from '../cli/errors.ts';
 import { PROGRAM_LEAVE_MS } from '../init/new-swarm.ts';
+import { exampleFile } from '../init/own-program.ts';
 import type { Epilogue } from '../up/run-swarm.ts';
-import { copyExampleRover, floorProgram, floorSwarmFile, intentionsOf } from './floor-swarm.ts';
-import { tryProgram, unusableProgramText } from './own-program.ts';
+import { shellProgram, tryProgram, unusableProgramText } from './own-program.ts';
 import type { DemoCommand, Stage } from './stage.ts';
 
 const MANUAL = 'see docs/start/floor.md';
@@ -18,10 +33,7 @@ const MAX_LISTED = 10;
 export async function floorStage(demo: DemoCommand, folder: string): Promise<Stage> {
   const { robots, pads = 1, speed, guard } = demo;
   if (robots > FLOOR_LIMITS.robots)
-    throw new ExitError(
-      `the floor has room for ${FLOOR_LIMITS.robots} robots; lower --robots`,
-      EXIT.usage,
-    );
+    throw usageError(`the floor has room for ${FLOOR_LIMITS.robots} robots; lower --robots`);
   const command = demo.program ?? copyExampleRover(folder);
   const layout = layOut(robots, pads);
   const floor = await Floor.open({ layout, speed, seed: randomInt(2 ** 32) }, folder);
@@ -71,4 +83,65 @@ export function epilogueOf(floor: FloorSummary): Epilogue {
     text: `${lines.join('\n')}\n`,
     failure: failures.length > 0 ? new ExitError(problem, EXIT.promise) : null,
   };
+}
+
+interface FloorSwarm {
+  /** The shell command of every robot's program. */
+  readonly command: string;
+  readonly leaveMs: number;
+  readonly guard: GuardName;
+  readonly url: string;
+}
+
+/** Returns the example's command. Node.js runs no TypeScript in node_modules, so it runs a copy. */
+export function copyExampleRover(folder: string): string {
+  for (const name of ['rover.ts', 'roost-floor.ts'])
+    copyFileSync(exampleFile(`floor/${name}`), join(folder, name));
+  writeFileSync(join(folder, 'package.json'), '{ "type": "module" }\n');
+  return `node ${quoted(join(folder, 'rover.ts'))}`;
+}
+
+export function floorProgram(floor: Floor, robot: string, command: string): string[] {
+  return shellProgram(command, [
+    `FLOOR_SOCKET=${quoted(floor.socketOf(robot))}`,
+    `PYTHONPATH="$PYTHONPATH":${quoted(exampleFile('floor'))}`,
+    'PYTHONDONTWRITEBYTECODE=1',
+  ]);
+}
+
+/** The timing and the levels are those that `roost init` writes. */
+export function floorSwarmFile(floor: Floor, { command, leaveMs, guard, url }: FloorSwarm): string {
+  const { homes, docks } = floor.room.layout;
+  return stringify({
+    swarm: 'demo',
+    zone: 'main',
+    key: { file: './swarm.key' },
+    radio: { mqtt: url },
+    telemetry: { mqtt: url },
+    timing: 'wifi',
+    robots: [...homes.keys()].map((id, at) => ({
+      id,
+      rank: at + 1,
+      board: { program: floorProgram(floor, id, command), leaveMs },
+    })),
+    pads: [...docks].map(([id, x]) => ({
+      id,
+      board: 'virtual',
+      guard,
+      place: [x, DOCK.depth + ROBOT_RADIUS],
+      lane: { to: [x, LANE.length], width: LANE.width },
+    })),
+    charging: { ...RECOMMENDED_CHARGING, offDock: 'cable' },
+    state: './state',
+  });
+}
+
+export function intentionsOf({ robots, alarms }: SwarmView): Intentions {
+  const wants = Object.values(robots).flatMap(({ id, online, phase, pad, waiting }) => {
+    const isSent = phase === 'approaching';
+    const wanted = isSent ? pad : waiting?.pad;
+    return online && wanted ? [[id, { pad: wanted, isSent }] as const] : [];
+  });
+  const subjects = alarms.flatMap(({ member, pad }) => [member, pad]).filter((id) => id !== null);
+  return { wants: new Map(wants), alarmed: new Set(subjects) };
 }

@@ -4,7 +4,7 @@ import type { Command } from 'commander';
 import { FLOOR_LIMITS } from '../../sim/index.ts';
 import { MAX_ROBOTS } from '../../src/protocol/index.ts';
 import { duration, positiveNumber, wholeNumber } from '../cli/arguments.ts';
-import { guardOption } from '../cli/shared-options.ts';
+import { guardOption, lazily } from '../cli/shared-options.ts';
 
 export function addDemoCommand(program: Command): void {
   program
@@ -32,7 +32,5 @@ export function addDemoCommand(program: Command): void {
     .option('--trace <folder>', 'write a trace file for each member to this directory')
     .option('--trace-frames', 'include radio frames in the trace (required by roost replay)')
     .option('--json', 'print the summary as JSON')
-    .action(async ({ for: forMs, ...options }) => {
-      await (await import('./action.ts')).run({ ...options, forMs });
-    });
+    .action(lazily(() => import('./action.ts'), { for: 'forMs' }));
 }

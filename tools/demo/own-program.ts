@@ -1,10 +1,9 @@
 /** Starts the user's program once, before a demo depends on it. */
 
-import { clockTimer, monotonicClock } from '../../firmware/index.ts';
+import { clockTimer, monotonicClock, quoted } from '../../firmware/index.ts';
 import { libraryScript } from '../../hardware/program/node-runtime.ts';
 import { ProgramHarness, ProgramLost, START_MS } from '../bench/trial/harness.ts';
 import { EXIT, ExitError } from '../cli/errors.ts';
-import { quoted } from '../cli/shell.ts';
 
 /** Paths in the command are relative to the user's directory, not the demo's folder. */
 export function shellProgram(command: string, variables: readonly string[] = []): string[] {

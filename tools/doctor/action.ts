@@ -5,15 +5,19 @@
 
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import type { SwarmConfig } from '../../firmware/config/index.ts';
-import { loadSwarm, resolveMemberId, serialLink, shownPath } from '../../firmware/config/index.ts';
+import {
+  loadSwarm,
+  resolveMemberId,
+  type SwarmConfig,
+  serialLink,
+  shownPath,
+} from '../../firmware/config/index.ts';
 import { ConfigError } from '../../firmware/index.ts';
 import { EXIT, ExitError } from '../cli/errors.ts';
-import { withInvokedCommand } from '../cli/shell.ts';
-import { checkKeys } from '../keys/check-keys.ts';
+import { withInvokedCommand } from '../cli/say.ts';
 import { installation, installedMember, runningMember } from './board/installed.ts';
-import { hardwareNeeds } from './board/needs.ts';
-import { boardRows, queryProgram } from './board/rows.ts';
+import { boardRows, hardwareNeeds, queryProgram } from './board/rows.ts';
+import { checkKeys } from './checked-swarm.ts';
 import { hubAlarmRow, hubOutageRow } from './hub-rows.ts';
 import { type LinkTest, linkRows, NO_MEMBERS } from './links.ts';
 import { architectureRow, clockRow, nodeRow, readClocks, thisMachine } from './machine.ts';

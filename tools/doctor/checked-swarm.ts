@@ -1,16 +1,21 @@
 /** Loads a swarm file, checks the keys on this machine, and collects all warnings. */
 
+import { existsSync } from 'node:fs';
 import { bodyOf } from '../../firmware/body/index.ts';
 import {
   ADMINISTRATOR_ID,
+  configError,
   DERIVED_UDP,
   IDENTICAL_ID,
   isWired,
+  keyPath,
   loadZones,
   type SwarmConfig,
   secretWarnings,
+  shownPath,
 } from '../../firmware/config/index.ts';
 import { commandFor } from '../../firmware/index.ts';
+import { type KeyScope, loadKeyFile, memberMismatch } from '../../firmware/member/index.ts';
 import { brokerCredentials } from '../../firmware/mqtt/index.ts';
 import { radioBrokerUrl, radioWarnings } from '../../firmware/radio/index.ts';
 import type { PadBoard, RobotBoard } from '../../hardware/board/board.ts';
@@ -21,9 +26,9 @@ import {
   listedPads,
   listedRobots,
   memberIds,
+  type Roster,
 } from '../../src/protocol/index.ts';
 import { usesHub } from '../broker/hub-settings.ts';
-import { checkKeys } from '../keys/check-keys.ts';
 import { signatureWarnings } from '../swarm-file/signature-warnings.ts';
 
 /** Returns all zones. Throws a ConfigError that lists all problems. */
@@ -34,6 +39,35 @@ export function checkedZones(file: string, set: readonly string[]): readonly Swa
   // This throws if the bridge's password file is unusable.
   if (bridge) brokerCredentials({ broker: bridge }, hub!, {});
   return zones;
+}
+
+/**
+ * Throws ConfigError for the first unusable key. If the path contains `%id`, at least one key must
+ * exist.
+ */
+export function checkKeys(
+  config: KeyScope & { readonly roster: Roster },
+  env: NodeJS.ProcessEnv = process.env,
+): void {
+  const { key, roster } = config;
+  if ('env' in key || keyPath(key.file, 'x') === key.file) {
+    loadKeyFile(config, ADMINISTRATOR_ID, env);
+    return;
+  }
+  const here = [ADMINISTRATOR_ID, ...memberIds(roster)].filter((id) =>
+    existsSync(keyPath(key.file, id)),
+  );
+  if (here.length === 0)
+    throw configError(
+      shownPath(key.file),
+      'no key file found for any member or for the administrator',
+      'import a member key with roost join --accept, or create a key for a new swarm with: ' +
+        `roost keygen ${shownPath(keyPath(key.file, ADMINISTRATOR_ID))}`,
+    );
+  for (const id of here) {
+    const mismatch = memberMismatch(loadKeyFile(config, id, env), config, id);
+    if (mismatch && id !== ADMINISTRATOR_ID) throw mismatch;
+  }
 }
 
 export function warningsOf(config: SwarmConfig): string[] {

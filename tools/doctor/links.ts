@@ -1,8 +1,12 @@
 /** The doctor's rows for a zone's links and telemetry brokers, and its verdict on redundancy. */
 
 import { existsSync } from 'node:fs';
-import type { LinkConfig, SwarmConfig } from '../../firmware/config/index.ts';
-import { configError, IDENTICAL_ID } from '../../firmware/config/index.ts';
+import {
+  configError,
+  IDENTICAL_ID,
+  type LinkConfig,
+  type SwarmConfig,
+} from '../../firmware/config/index.ts';
 import { swarmCommand } from '../../firmware/index.ts';
 import {
   ADMINISTRATOR_USER,
@@ -13,14 +17,14 @@ import {
 import { radioBrokerUrls } from '../../firmware/radio/index.ts';
 import { plural } from '../../src/common/format.ts';
 import { memberIds } from '../../src/protocol/index.ts';
-import { brokerUrlsOf } from '../broker/urls.ts';
+import { brokerUrlsOf } from '../broker/hub-settings.ts';
 import type { RunningMember } from './board/installed.ts';
 import { type BrokerLogin, brokerRow, brokersApart } from './broker.ts';
 import { type FeatureReport, testFeatures } from './broker-features.ts';
+import { type MemberProcess, whoRuns } from './machine.ts';
 import { echoRow } from './radio-echo.ts';
 import { failed, ok, type Row, warn } from './row.ts';
 import { udpRow } from './udp.ts';
-import { type MemberProcess, whoRuns } from './who-runs.ts';
 
 /** Broker users that are not members. */
 export const NO_MEMBERS: readonly string[] = [MONITOR_USER, ADMINISTRATOR_USER];

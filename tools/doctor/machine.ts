@@ -1,7 +1,9 @@
 /** Checks the Node.js version, the architecture and the monotonic clock. */
 
+import { accessSync, constants } from 'node:fs';
 import { uptime } from 'node:os';
 import { oldestNode, pinnedNode } from '../../firmware/index.ts';
+import { acquireIdentity, IdentityTaken } from '../../firmware/store/index.ts';
 import { formatDuration } from '../../src/common/format.ts';
 import { failed, ok, type Row, warn } from './row.ts';
 
@@ -80,4 +82,32 @@ export function clockRow({ stepMicroseconds, uptimeSeconds, awakeSeconds }: Cloc
       ? `detected ${formatDuration(1000 * sleptSeconds)} of suspend since boot`
       : 'suspend can be detected';
   return ok('clock', `${step}; ${slept}`);
+}
+
+/** Whether this user may read and write a device. Tests inject their own. */
+export type MayOpen = (path: string) => boolean;
+
+export const mayOpen: MayOpen = (path) => {
+  try {
+    accessSync(path, constants.R_OK | constants.W_OK);
+    return true;
+  } catch {
+    return false;
+  }
+};
+
+export interface MemberProcess {
+  /** Null if it was not recorded. */
+  readonly pid: number | null;
+}
+
+/** The process that runs member `id` with this state folder, or null. Creates the folder. */
+export async function whoRuns(state: string, id: string): Promise<MemberProcess | null> {
+  try {
+    await (await acquireIdentity(state, id)).release();
+    return null;
+  } catch (error) {
+    if (!(error instanceof IdentityTaken)) throw error;
+    return { pid: error.pid };
+  }
 }

@@ -1,14 +1,14 @@
 /** Arguments, options and help of `roost doctor`. */
 
 import { type Command, Option } from 'commander';
-import { collect } from '../cli/arguments.ts';
+import { addSetOption } from '../cli/shared-options.ts';
 
 export function addDoctorCommand(program: Command): void {
-  program
+  const command = program
     .command('doctor')
     .description('diagnose problems with this machine and its connections')
-    .option('-c, --config <file>', 'path to the swarm file (default: swarm.yaml, if present)')
-    .option('--set <path=value>', 'override a setting (repeatable)', collect)
+    .option('-c, --config <file>', 'path to the swarm file (default: swarm.yaml, if present)');
+  addSetOption(command)
     .option('--as <id>', 'test the broker login, radio module and UDP port of this member')
     .option('--json', 'print the result as JSON')
     .option('--report <file>', 'write a .tar.gz archive for a bug report, without secrets')
@@ -25,6 +25,6 @@ export function addDoctorCommand(program: Command): void {
     .action(async (options) => {
       const isReport = options.report !== undefined || options.ssh !== undefined;
       const { run } = isReport ? await import('./report.ts') : await import('./action.ts');
-      await run({ set: [], ...options });
+      await run(options);
     });
 }

@@ -3,7 +3,7 @@
 import { realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { namesIn } from './board/files.ts';
-import { mayOpen as canOpen, type MayOpen } from './may-open.ts';
+import { mayOpen as canOpen, type MayOpen } from './machine.ts';
 import { ok, type Row, warn } from './row.ts';
 
 /** USB adapters, USB boards and the Raspberry Pi's UART. */

@@ -12,7 +12,7 @@ import { longestSilenceMs, openRadio, portConflictOf } from '../../firmware/radi
 import { formatSeconds, plural } from '../../src/common/format.ts';
 import { memberCount, memberId } from '../../src/protocol/index.ts';
 import { FrameCodec } from '../../src/wire/frame.ts';
-import { modelRow } from './board/model.ts';
+import { modelRow } from './board/kernel.ts';
 import { failed, ok, type Row, warn } from './row.ts';
 
 /** The time allowed for configuring the module. */

@@ -2,18 +2,17 @@
 
 import { accessSync, constants, existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
+import * as z from 'zod';
 import { loadSwarm, resolveMemberId, sshAddressOf } from '../../firmware/config/index.ts';
 import { ConfigError } from '../../firmware/index.ts';
-import { EXIT, ExitError } from '../cli/errors.ts';
+import { EXIT, ExitError, usageError } from '../cli/errors.ts';
 import { say } from '../cli/say.ts';
-import { FlashError } from '../shell/flash-error.ts';
 import { openShell } from '../shell/open-shell.ts';
 import { diagnose, type Options, printRows, swarmFileOf } from './action.ts';
 import { installation } from './board/installed.ts';
-import { installedSource } from './report/installed-source.ts';
-import { runLocally, runOn } from './report/machine.ts';
-import { collectReport, type Report } from './report/report.ts';
-import { failed } from './row.ts';
+import { type RunScript, runLocally, runOn } from './report/machine.ts';
+import { collectReport, type Report, type ReportSource } from './report/report.ts';
+import { failed, type Row } from './row.ts';
 
 interface ReportOptions extends Options {
   readonly report?: string;
@@ -24,19 +23,12 @@ interface ReportOptions extends Options {
 /** Failed checks do not change the exit code, because they are what a report is for. */
 export async function run(options: ReportOptions): Promise<void> {
   const { report: path, ssh = defaultAddress(options) } = options;
-  if (!path)
-    throw new ExitError(
-      'specify the file to write, for example: --report report.tar.gz',
-      EXIT.usage,
-    );
+  if (!path) throw usageError('specify the file to write, for example: --report report.tar.gz');
   if (ssh?.includes('%id') && !options.as)
-    throw new ExitError('a report covers one board; replace %id in --ssh with its ID', EXIT.usage);
+    throw usageError('a report covers one board; replace %id in --ssh with its ID');
   writing(path, () => checkTarget(path));
   const collecting = ssh === undefined ? reportHere(options) : reportOverSsh(ssh, options);
-  const { archive, rows, notes } = await collecting.catch((error: unknown) => {
-    if (!(error instanceof FlashError)) throw error;
-    throw new ExitError(error.message, error.kind === 'refused' ? EXIT.config : EXIT.unreachable);
-  });
+  const { archive, rows, notes } = await collecting;
   // Flushed, because the owner may pull the card next.
   writing(path, () => writeFileSync(path, archive, { flush: true }));
   printRows(rows, options);
@@ -109,5 +101,45 @@ function writing(path: string, act: () => void): void {
       `cannot write the report to ${path} (${code ?? message}); choose another file, such as /tmp/report.tar.gz`,
       EXIT.config,
     );
+  }
+}
+
+/** The checks run as the member's user, because root would pass every permission check. */
+const DOCTOR = `root=\${1%/} PATH=$PATH:/usr/sbin; shift; cd /usr
+as=; [ -n "$root" ] || as="runuser -u roost --"
+timeout 180 $as "$root/opt/roost/current/release/bin/roost" doctor --json "$@" 2>&1`;
+
+const result = z.object({
+  rows: z.array(
+    z.object({
+      check: z.string().regex(/^[\w ,.-]+$/),
+      status: z.enum(['ok', 'warn', 'fail']),
+      detail: z.string(),
+      mend: z.string().nullable(),
+    }),
+  ),
+});
+
+/** Examines a flashed board as root, with the checks of the release that is installed there. */
+export async function installedSource(
+  run: RunScript,
+  { set, as }: { readonly set: readonly string[]; readonly as?: string },
+): Promise<ReportSource> {
+  // A login script may print lines before the answer.
+  const answer = await run('printf "\\n%s" "$ROOST_ROOT"');
+  const paths = installation({ ROOST_ROOT: answer.split('\n').at(-1) });
+  const args = [...set.flatMap((one) => ['--set', one]), ...(as ? ['--as', as] : [])];
+  const rows = parseRows(await run(DOCTOR, [paths.root, ...args]));
+  return { ...paths, run, rows, set, env: {} };
+}
+
+function parseRows(output: string): Row[] {
+  try {
+    return result.parse(JSON.parse(/^\{$.*^\}$/ms.exec(output)?.[0] ?? '')).rows;
+  } catch {
+    const detail = `roost doctor did not finish on the board: ${output.trim() || 'no output'}`;
+    return [
+      failed('release', detail, 'install Roost again from your computer with roost flash --all'),
+    ];
   }
 }

@@ -25,9 +25,9 @@ import {
 import { formatSeconds } from '../../src/common/format.ts';
 import { memberCount, memberId } from '../../src/protocol/index.ts';
 import { textOf } from './board/files.ts';
+import type { MemberProcess } from './machine.ts';
 import { codecOf } from './radio-echo.ts';
 import { failed, ok, type Row, warn } from './row.ts';
-import type { MemberProcess } from './who-runs.ts';
 
 /** An absent `.local` name fails after 5 s. */
 const LOOKUP_MS = 6000;

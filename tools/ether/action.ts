@@ -3,8 +3,7 @@
  * own virtual serial port, and frames behave as on the radio of the swarm's timing profile.
  */
 
-import type { SwarmConfig } from '../../firmware/config/index.ts';
-import { loadSwarm, serialLink } from '../../firmware/config/index.ts';
+import { loadSwarm, type SwarmConfig, serialLink } from '../../firmware/config/index.ts';
 import { realTimeline } from '../../firmware/index.ts';
 import { type SerialConfig, transportOf } from '../../firmware/radio/index.ts';
 import {
@@ -16,23 +15,20 @@ import {
   ptyCommandsOf,
   textLine,
 } from '../../sim/emulators/ether/index.ts';
-import { PortError } from '../../sim/emulators/pty/index.ts';
 import { hasController, listedPads, listedRobots } from '../../src/protocol/index.ts';
 import type { SharedProfile } from '../../src/radio/profile.ts';
 import { RADIO_PROFILES } from '../../src/radio/profiles.ts';
-import { EXIT, ExitError } from '../cli/errors.ts';
-import { readCommands } from '../cli/typed-commands.ts';
+import { runUntilQuit } from '../cli/emulator.ts';
+import { EXIT, ExitError, usageError } from '../cli/errors.ts';
+import type { SwarmOptions } from '../cli/shared-options.ts';
 import { ADMINISTRATOR_PORT } from '../keys/zone-radio.ts';
 
-interface EtherCommand {
-  readonly config: string;
-  readonly set: readonly string[];
+interface EtherCommand extends SwarmOptions {
   /** One of SHARED_RADIOS. Defaults to the radio of the swarm's timing profile. */
   readonly radio?: string | undefined;
   readonly seed: number;
   /** Percentage of deliveries that are lost at random. */
   readonly loss: number;
-  readonly json?: boolean | undefined;
 }
 
 /** Radios that share one channel. Point-to-point links need no ether. */
@@ -51,26 +47,19 @@ export async function run(command: EtherCommand): Promise<void> {
   const printEvent = (event: EtherEmulatorEvent) => {
     process.stdout.write(`${line(event, timeline.nowMs - startMs, names)}\n`);
   };
-  const ended = Promise.withResolvers<void>();
-  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, ended.resolve);
-  const emulator = await EtherEmulator.open({
-    ports,
-    profile: profileOf(command.radio, config.timingProfile),
-    family: serial.driver,
-    commands: commandsOf(serial),
-    baud: serial.baud,
-    seed: command.seed,
-    loss: command.loss / 100,
-    timeline,
-    onEvent: printEvent,
-  }).catch((error: unknown) => {
-    throw error instanceof PortError ? new ExitError(error.message, EXIT.unreachable) : error;
-  });
-  process.on('exit', () => emulator.destroy());
-  readCommands((line) => emulator.command(line), ended.resolve);
-  process.stderr.write(`ether: ${ports.length} ports ready\n`);
-
-  await ended.promise;
+  const open = () =>
+    EtherEmulator.open({
+      ports,
+      profile: profileOf(command.radio, config.timingProfile),
+      family: serial.driver,
+      commands: commandsOf(serial),
+      baud: serial.baud,
+      seed: command.seed,
+      loss: command.loss / 100,
+      timeline,
+      onEvent: printEvent,
+    });
+  const emulator = await runUntilQuit(open, `ether: ${ports.length} ports ready`);
   emulator.destroy();
   printEvent({ event: 'end', statistics: emulator.statistics() });
   timeline.close();
@@ -113,10 +102,7 @@ function profileOf(asked: string | undefined, timing: string): SharedProfile {
   if (profile?.medium === 'shared') return profile;
   const known = SHARED_RADIOS.join(', ');
   if (asked !== undefined) {
-    throw new ExitError(
-      `unknown radio profile '${asked}' for --radio; use one of ${known}`,
-      EXIT.usage,
-    );
+    throw usageError(`unknown radio profile '${asked}' for --radio; use one of ${known}`);
   }
   throw new ExitError(
     `the timing profile ${timing} does not describe a shared radio channel; set timing to one of ${known}, ` +

@@ -3,7 +3,7 @@
 import type { Command } from 'commander';
 import { MAX_BUDGET } from '../../sim/index.ts';
 import { wholeNumber } from '../cli/arguments.ts';
-import { addSwarmOptions } from '../cli/shared-options.ts';
+import { addSwarmOptions, lazily } from '../cli/shared-options.ts';
 
 const HELP = `
 While it is running, you can type commands to unplug a radio, jam the channel, drop frames or
@@ -22,7 +22,5 @@ export function addEtherCommand(program: Command): void {
     )
     .option('--json', 'print events as JSON, one object per line')
     .addHelpText('after', HELP)
-    .action(async (options) => {
-      await (await import('./action.ts')).run({ set: [], ...options });
-    });
+    .action(lazily(() => import('./action.ts')));
 }

@@ -2,8 +2,9 @@
 
 import { type Command, Option } from 'commander';
 import { MAX_BUDGET, MAX_MODEL_ROBOTS } from '../../sim/index.ts';
+import { GUARD_NAMES } from '../../src/protocol/index.ts';
 import { wholeNumber } from '../cli/arguments.ts';
-import { GUARDS } from '../cli/shared-options.ts';
+import { lazily } from '../cli/shared-options.ts';
 
 export function addExploreCommand(program: Command): void {
   const budget = wholeNumber(0, MAX_BUDGET);
@@ -15,7 +16,7 @@ export function addExploreCommand(program: Command): void {
       new Option(
         '--guard <guard>',
         'what admits robots to the pad: its controller, a majority of the robots, or the hub and the robots',
-      ).choices(GUARDS),
+      ).choices(GUARD_NAMES),
     )
     .option('--depth <steps>', 'maximum number of steps in a path', wholeNumber(1, 1000))
     .option('--requests <number>', 'maximum pad requests per path', budget)
@@ -48,7 +49,5 @@ export function addExploreCommand(program: Command): void {
       'after',
       '\nUnless you specify a bound, the command runs the standard set of searches.\nSee docs/inside/verification.md.',
     )
-    .action(async (options) => {
-      (await import('./action.ts')).run(options);
-    });
+    .action(lazily(() => import('./action.ts')));
 }

@@ -8,47 +8,33 @@ import {
   type SwarmConfig,
 } from '../../firmware/config/index.ts';
 import { ConfigError, commandFor, swarmCommand } from '../../firmware/index.ts';
-import { EXIT, ExitError } from '../cli/errors.ts';
+import { type ExitError, usageError } from '../cli/errors.ts';
 import { say } from '../cli/say.ts';
 import { PATIENCE_MS } from '../logs/options.ts';
 import { allZones } from '../swarm-file/swarm-file.ts';
-import type { FlashCommand } from './command.ts';
+import type { FlashOptions } from './context.ts';
 
-type FlashMethod = (command: FlashCommand) => Promise<void>;
+/** By their options. Each is loaded only when it is used. */
+const METHODS = {
+  ssh: async () => (await import('./boards.ts')).overSsh,
+  sd: async () => (await import('./sd.ts')).run,
+  ota: async () => (await import('./ota.ts')).run,
+  arduino: async () => (await import('./arduino.ts')).run,
+  here: async () => (await import('./boards.ts')).here,
+};
 
-/** Each method is loaded only when it is used. The first is the default. */
-const METHODS: readonly [
-  option: string,
-  isAsked: (command: FlashCommand) => boolean,
-  load: () => Promise<FlashMethod>,
-][] = [
-  ['--ssh', ({ ssh }) => ssh !== undefined, async () => (await import('./ssh.ts')).run],
-  ['--sd', ({ sd }) => sd !== undefined, async () => (await import('./sd.ts')).run],
-  ['--ota', ({ ota }) => ota === true, async () => (await import('./ota.ts')).run],
-  [
-    '--arduino',
-    ({ arduino }) => arduino !== undefined,
-    async () => (await import('./arduino.ts')).run,
-  ],
-  ['--here', ({ here }) => here === true, async () => (await import('./here.ts')).run],
-];
-
-export async function run(command: FlashCommand): Promise<void> {
-  const asked = METHODS.filter(([, isAsked]) => isAsked(command));
+export async function run(command: FlashOptions): Promise<void> {
+  const methods = Object.keys(METHODS) as (keyof typeof METHODS)[];
+  const asked = methods.filter((name) => command[name] !== undefined);
   if (asked.length === 0 && !existsSync(command.config))
-    throw new ExitError(
+    throw usageError(
       `cannot find ${command.config}; run this command in the folder of the swarm file, or add -c FILE`,
-      EXIT.usage,
     );
-  if (asked.length > 1) {
-    const options = asked.map(([option]) => option).join(' and ');
-    throw new ExitError(
-      `${options} cannot be used together; choose one flashing method`,
-      EXIT.usage,
+  if (asked.length > 1)
+    throw usageError(
+      `--${asked.join(' and --')} cannot be used together; choose one flashing method`,
     );
-  }
-  const [, , load] = asked[0] ?? METHODS[0]!;
-  const go = await load();
+  const go = await METHODS[asked[0] ?? 'ssh']();
   const idOf = (typed: string): string => resolveMemberId(command.config, typed, command.set);
   const id = command.id && idOf(command.id);
   const request = onBoards({ ...command, id, without: command.without?.map(idOf) });
@@ -67,7 +53,7 @@ export async function run(command: FlashCommand): Promise<void> {
 }
 
 /** The command for the board that runs the named member. Throws ExitError if none makes sense. */
-function onBoards(command: FlashCommand): FlashCommand {
+function onBoards(command: FlashOptions): FlashOptions {
   const zones = command.arduino === undefined ? validZones(command) : [];
   const hostOf = (id: string): string => zones.reduce((one, zone) => boardOf(zone, one), id);
   const { id, without = [] } = command;
@@ -85,7 +71,7 @@ function onBoards(command: FlashCommand): FlashCommand {
 }
 
 /** The flashing method reports an invalid file, also as JSON. */
-function validZones(command: FlashCommand): readonly SwarmConfig[] {
+function validZones(command: FlashOptions): readonly SwarmConfig[] {
   try {
     return allZones(command);
   } catch (error) {
@@ -95,5 +81,5 @@ function validZones(command: FlashCommand): readonly SwarmConfig[] {
 }
 
 function usage(pad: string, host: string, fix: string): ExitError {
-  return new ExitError(`${pad} runs on the board of ${host}; ${fix}`, EXIT.usage);
+  return usageError(`${pad} runs on the board of ${host}; ${fix}`);
 }

@@ -8,10 +8,9 @@ import { findMember, serialLink, shownPath } from '../../firmware/config/index.t
 import { describe, type Identity, OWN_FIRMWARE } from '../../hardware/link/identity.ts';
 import { holderOf, type PortHolder } from '../../hardware/serial/port-holder.ts';
 import { confirmation } from '../cli/confirm.ts';
-import { EXIT, ExitError } from '../cli/errors.ts';
-import { FlashError } from '../shell/flash-error.ts';
+import { EXIT, ExitError, usageError } from '../cli/errors.ts';
+import { FlashError, unlessInterrupted } from '../shell/flash-error.ts';
 import { selectedZone } from '../swarm-file/swarm-file.ts';
-import { type Image, imageOf } from './arduino/image.ts';
 import { openBoardPort } from './arduino/port.ts';
 import { probeFirmware } from './arduino/probe.ts';
 import {
@@ -20,30 +19,25 @@ import {
   program,
   type Step,
 } from './arduino/program.ts';
-import { ProgrammerError } from './arduino/programmer-error.ts';
-import type { FlashCommand } from './command.ts';
+import { type Image, imageOf } from './arduino/stk500-client.ts';
+import type { FlashOptions } from './context.ts';
 import { firmwareText } from './firmware-text.ts';
 import { realPath } from './program/private-files.ts';
-import { type FlashResult, runAndReport } from './result.ts';
+import { type FlashResult, runAndReport, type TerminalRun } from './result.ts';
 
-export async function run(command: FlashCommand): Promise<void> {
-  await runAndReport(command, async ({ signal }) => {
+export async function run(command: FlashOptions): Promise<void> {
+  await runAndReport(command, async (run) => {
     const plan = arduinoPlan(command);
-    await refusePortInUse(plan.path);
+    const holder = await holderOf(plan.path);
+    if (holder !== null) throw portInUseError(plan.path, holder);
     try {
-      return command.status ? await status(plan, command) : await flash(plan, command, signal);
+      return command.status ? await status(plan, command) : await flash(plan, run);
     } catch (error) {
       if (error instanceof FlashError) throw error;
       // The error from opening a port is also fit to show as it is.
-      const kind = error instanceof ProgrammerError ? error.kind : 'unreachable';
-      throw new FlashError(kind, (error as Error).message, { cause: error });
+      throw new FlashError('unreachable', (error as Error).message, { cause: error });
     }
   });
-}
-
-async function refusePortInUse(path: string): Promise<void> {
-  const holder = await holderOf(path);
-  if (holder !== null) throw portInUseError(path, holder);
 }
 
 export function portInUseError(path: string, holder: PortHolder): FlashError {
@@ -54,7 +48,7 @@ export function portInUseError(path: string, holder: PortHolder): FlashError {
   );
 }
 
-async function status({ path }: ArduinoPlan, { id }: FlashCommand): Promise<FlashResult> {
+async function status({ path }: ArduinoPlan, { id }: FlashOptions): Promise<FlashResult> {
   const looked = await probeFirmware(path, openBoardPort);
   const { identity } = looked;
   return {
@@ -67,43 +61,33 @@ async function status({ path }: ArduinoPlan, { id }: FlashCommand): Promise<Flas
   };
 }
 
-async function flash(
-  plan: ArduinoPlan,
-  command: FlashCommand,
-  signal: AbortSignal,
-): Promise<FlashResult> {
+async function flash(plan: ArduinoPlan, run: TerminalRun): Promise<FlashResult> {
+  const { options: command, reporter, signal } = run;
   const { path, title, image, expected } = plan;
-  const reporter = createArduinoReporter();
-  let step: Step = 'look';
-  const interrupted = new Promise<never>((_, reject) => {
-    signal.addEventListener('abort', () => {
-      reporter.end();
-      reject(new FlashError('interrupted', `${path}: ${stateAfter(step)}`));
-    });
+  let step: Step | null = null;
+  const programming = program({
+    path,
+    image,
+    expected,
+    dryRun: command.dryRun ?? false,
+    force: command.force ?? false,
+    openPort: openBoardPort,
+    confirm: () => confirmation()({ statement: `${title} will overwrite this firmware` }),
+    onFound: (found) => reporter.log(`${path}: ${describeFirmware(found)}`),
+    onProgress(next, doneBytes, ofBytes) {
+      if (step !== next) reporter.log(stepText(next, title));
+      step = next;
+      if (ofBytes > 0)
+        reporter.progress(`  ${doneBytes} of ${ofBytes} bytes`, doneBytes >= ofBytes);
+    },
   });
-  const done = await Promise.race([
-    interrupted,
-    program({
-      path,
-      image,
-      expected,
-      dryRun: command.dryRun ?? false,
-      force: command.force ?? false,
-      openPort: openBoardPort,
-      confirm: () => confirmation()({ statement: `${title} will overwrite this firmware` }),
-      onFound: (found) => reporter.log(`${path}: ${describeFirmware(found)}`),
-      onProgress(next, doneBytes, ofBytes) {
-        step = next;
-        reporter.progress(next, doneBytes, ofBytes, title);
-      },
-    }),
-  ]).finally(() => reporter.end());
-  return documentOf(plan, command, done);
+  const whatRemains = (): string => `${path}: ${stateAfter(step ?? 'look')}`;
+  return documentOf(plan, command, await unlessInterrupted(programming, signal, whatRemains));
 }
 
 function documentOf(
   { path, firmware, title, image }: ArduinoPlan,
-  { id }: FlashCommand,
+  { id }: FlashOptions,
   { found, bootLoader, did, now }: ProgramResult,
 ): FlashResult {
   const texts = {
@@ -184,7 +168,7 @@ const TITLES: Readonly<Record<string, string>> = {
  * its radio module is refused.
  * Throws FlashError, ConfigError, or ExitError for conflicting options.
  */
-function arduinoPlan(command: FlashCommand): ArduinoPlan {
+function arduinoPlan(command: FlashOptions): ArduinoPlan {
   const path = command.arduino!;
   checkOptions(command);
   if (command.firmware === undefined) checkMember(command, path);
@@ -193,31 +177,22 @@ function arduinoPlan(command: FlashCommand): ArduinoPlan {
   return { path, firmware, title: expected ?? firmware, expected, image: read(firmware) };
 }
 
-function checkOptions({ all, rollback, ota, ssh, sd, here, image, monitor }: FlashCommand): void {
-  if (rollback) {
-    throw new ExitError(
+function checkOptions(command: FlashOptions): void {
+  if (command.rollback) {
+    throw usageError(
       '--rollback cannot be used with --arduino, because an Arduino stores only one firmware; choose the firmware with --firmware',
-      EXIT.usage,
     );
   }
-  const other = [
-    [all, '--all'],
-    [ota, '--ota'],
-    [ssh, '--ssh'],
-    [sd, '--sd'],
-    [here, '--here'],
-    [image, '--image'],
-    [monitor, '--monitor'],
-  ].find(([given]) => given !== undefined && given !== false);
+  // action.ts has refused the other methods.
+  const other = (['all', 'image', 'monitor'] as const).find((name) => command[name]);
   if (other !== undefined) {
-    throw new ExitError(
-      `${other[1]} cannot be used with --arduino; flash the Arduino first, then flash its host computer with a separate command`,
-      EXIT.usage,
+    throw usageError(
+      `--${other} cannot be used with --arduino; flash the Arduino first, then flash its host computer with a separate command`,
     );
   }
 }
 
-function checkMember({ id, config: file, set }: FlashCommand, path: string): void {
+function checkMember({ id, config: file, set }: FlashOptions, path: string): void {
   if (id === undefined) return;
   const config = selectedZone({ config: file, set }, { member: id });
   findMember(config, id);
@@ -249,60 +224,13 @@ function read(firmware: string): Image {
   }
 }
 
-interface ArduinoReporter {
-  log(line: string): void;
-  progress(step: Step, doneBytes: number, ofBytes: number, title: string): void;
-  /** Clears the byte count. */
-  end(): void;
-}
-
-/** Minimum time between redraws of the byte count. */
-const REDRAW_MS = 50;
-
-/** Progress of flashing an Arduino, on stderr: a line per step, and a byte count on a terminal. */
-function createArduinoReporter(stream: NodeJS.WriteStream = process.stderr): ArduinoReporter {
-  let step: Step | null = null;
-  let isDrawn = false;
-  let drawnAtMs = 0;
-  const end = (): void => {
-    if (isDrawn) stream.write('\r\x1b[K');
-    isDrawn = false;
-  };
-  const log = (line: string): void => {
-    end();
-    stream.write(`roost: ${line}\n`);
-  };
-  return {
-    log,
-    end,
-    progress(next, doneBytes, ofBytes, title) {
-      if (step !== next) {
-        step = next;
-        drawnAtMs = 0;
-        log(stepText(next, title));
-      }
-      if (!stream.isTTY || ofBytes === 0) return;
-      if (doneBytes < ofBytes && performance.now() - drawnAtMs < REDRAW_MS) return;
-      drawnAtMs = performance.now();
-      stream.write(`\r\x1b[K  ${doneBytes} of ${ofBytes} bytes`);
-      isDrawn = true;
-    },
-  };
-}
-
 export function stepText(step: Step, title: string): string {
-  switch (step) {
-    case 'look':
-      return 'detecting the installed firmware';
-    case 'reach':
-      return 'resetting the board and connecting to the boot loader';
-    case 'compare':
-      return `comparing the flash memory with ${title}`;
-    case 'write':
-      return `writing ${title}`;
-    case 'verify':
-      return 'verifying the flash memory';
-    case 'ask':
-      return 'checking that the new firmware responds';
-  }
+  return {
+    look: 'detecting the installed firmware',
+    reach: 'resetting the board and connecting to the boot loader',
+    compare: `comparing the flash memory with ${title}`,
+    write: `writing ${title}`,
+    verify: 'verifying the flash memory',
+    ask: 'checking that the new firmware responds',
+  }[step];
 }

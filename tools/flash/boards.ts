@@ -1,30 +1,73 @@
 /** Runs `roost flash` through a shell, local or over SSH, and prints the result. */
 
 import { stripVTControlCharacters } from 'node:util';
+import { commandFor, quoted, setFlashMethod } from '../../firmware/index.ts';
+import { usageError } from '../cli/errors.ts';
 import type { BoardShell } from '../shell/board-shell.ts';
-import type { SwarmFile } from '../swarm-file/swarm-file.ts';
+import { openLocalShell, openShell } from '../shell/open-shell.ts';
+import { checkAddresses, namesMembers } from '../shell/ssh/known-address.ts';
+import { allZones, type SwarmFile } from '../swarm-file/swarm-file.ts';
 import type { FlashReport } from './board/board-plan.ts';
-import { shippedGuard } from './board/guard-files.ts';
+import { shippedGuard } from './board/guard.ts';
 import { rollBack } from './board/installed-board.ts';
-import type { FlashCommand } from './command.ts';
-import type { ShellRun } from './context.ts';
+import { type FlashOptions, idOf, type ShellRun } from './context.ts';
 import { flashSwarm, withBoard } from './flash-swarm.ts';
 import { pageText } from './hub/monitor.ts';
 import { type FlashResult, runAndReport } from './result.ts';
 import { boardStatus } from './status.ts';
 import { uninstall } from './uninstall.ts';
-import { idOf } from './usage.ts';
 
 type OpenShell = (id: string, file: SwarmFile, signal: AbortSignal) => Promise<BoardShell>;
 
+/** `roost flash ID` over SSH: flashes one board, or the whole swarm with --all. */
+export async function overSsh(command: FlashOptions): Promise<void> {
+  const { all, ssh, without = [] } = command;
+  if (ssh === undefined && command.uninstall && !all) requireListed(command, idOf(command));
+  if (ssh === undefined) checkAddresses(command, all ? null : idOf(command), without);
+  else if (all && command.id === undefined && !namesMembers(ssh))
+    throw usageError(
+      `--all requires %id in the SSH address, but got ${ssh}; use, for example, --ssh pi@%id.local`,
+    );
+  if (ssh !== undefined)
+    setFlashMethod({
+      option: `--ssh ${quoted(ssh)}`,
+      id: namesMembers(ssh) ? undefined : command.id,
+    });
+  if (all) checkAllOptions(command);
+  const open: OpenShell = (id, file, signal) => openShell({ ...file, ssh }, id, signal);
+  await runWithShell(command, open, all ? allBoards : oneBoard);
+}
+
+function requireListed(command: FlashOptions, id: string): void {
+  if (allZones(command).some(({ boards }) => boards.has(id))) return;
+  throw usageError(
+    `${command.config} has no line for ${id}; to uninstall its board, add --ssh user@host`,
+  );
+}
+
+/** `roost flash ID --here`: installs the firmware on this machine. */
+export function here(command: FlashOptions): Promise<void> {
+  if (command.id !== undefined) setFlashMethod({ option: '--here', id: command.id });
+  return runWithShell(command, (_id, _file, signal) => openLocalShell(signal), oneBoard);
+}
+
+export function checkAllOptions({ id, status, rollback, monitor }: FlashOptions): void {
+  if (id !== undefined)
+    throw usageError(`--all cannot be used with a member ID; remove either ${id} or --all`);
+  if (status || rollback)
+    throw usageError(
+      `--${status ? 'status' : 'rollback'} cannot be used with --all; use ${commandFor('flash', 'ID', status ? '--status' : '--rollback')}`,
+    );
+  if (monitor)
+    throw usageError(
+      `--monitor cannot be used with --all; enable it on one board with ${commandFor('flash', 'ID', '--monitor')}`,
+    );
+}
+
 /** `open` is called only after all local checks have passed. */
-export function runWithShell(
-  command: FlashCommand,
-  open: OpenShell,
-  act: (run: ShellRun, command: FlashCommand) => Promise<FlashResult>,
-): Promise<void> {
-  return runAndReport(command, (terminal) => {
-    const run: ShellRun = {
+function runWithShell(command: FlashOptions, open: OpenShell, act: typeof oneBoard): Promise<void> {
+  return runAndReport(command, (terminal) =>
+    act({
       ...terminal,
       open(id, file) {
         // ssh and sudo may ask for a password.
@@ -32,12 +75,12 @@ export function runWithShell(
         return open(id, file, terminal.signal);
       },
       rotateKey: async (...args) => (await import('../rotate/action.ts')).rotateWithout(...args),
-    };
-    return act(run, command);
-  });
+    }),
+  );
 }
 
-export async function oneBoard(run: ShellRun, command: FlashCommand): Promise<FlashResult> {
+async function oneBoard(run: ShellRun): Promise<FlashResult> {
+  const { options: command } = run;
   const id = idOf(command);
   if (command.uninstall) return { schemaVersion: 1, ...(await uninstall(run, id))[0]! };
   if (command.status) {
@@ -53,9 +96,9 @@ export async function oneBoard(run: ShellRun, command: FlashCommand): Promise<Fl
   return { schemaVersion: 1, ...reports[0]! };
 }
 
-export async function allBoards(run: ShellRun, command: FlashCommand): Promise<FlashResult> {
-  if (command.uninstall) return { schemaVersion: 1, members: await uninstall(run, null) };
+async function allBoards(run: ShellRun): Promise<FlashResult> {
   const { options, reporter } = run;
+  if (options.uninstall) return { schemaVersion: 1, members: await uninstall(run, null) };
   const { reports: members, hub } = await flashSwarm(run, null);
   reporter.detail(summary(members));
   if (hub === null) return { schemaVersion: 1, members };

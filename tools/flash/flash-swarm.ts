@@ -4,17 +4,26 @@ import { usesHub } from '../broker/hub-settings.ts';
 import { leavers } from '../hub/leavers.ts';
 import { NewSecrets } from '../hub/secrets.ts';
 import type { BoardShell } from '../shell/board-shell.ts';
+import { unlessInterrupted } from '../shell/flash-error.ts';
 import { readSwarmFile, selectedZones, textOf } from '../swarm-file/swarm-file.ts';
-import type { FlashReport } from './board/board-plan.ts';
-import type { ShellRun } from './context.ts';
+import { confirmUndo } from './base/deployment-base.ts';
+import {
+  actionLines,
+  type BoardPlan,
+  type FlashReport,
+  factsLine,
+  plannedReport,
+} from './board/board-plan.ts';
+import { confirmOrCancel, type FlashReporter, type FlashRun, type ShellRun } from './context.ts';
 import type { MonitorPage } from './hub/monitor.ts';
 import { openReleaseSource } from './release-source.ts';
 import { type Applied, applyStep } from './run/apply.ts';
 import { Connections } from './run/connections.ts';
 import { loadAll, loadOne, type Targets } from './run/load.ts';
+import { confirmRemovals } from './run/members.ts';
 import { planFlash } from './run/plan.ts';
-import { confirmPlan, printSteps } from './run/present.ts';
 import { withProgress } from './run/progress.ts';
+import type { FlashPlan, Review } from './run/steps.ts';
 import { type Session, surveySwarm } from './run/survey.ts';
 
 export interface FlashOutcome {
@@ -90,4 +99,40 @@ export async function withBoard<T>(
   await packages.check();
   await using connections = new Connections(run);
   return await act(await connections.shell(id));
+}
+
+/** Rejects with a UserError unless the owner confirms every review. */
+export async function confirmPlan(run: FlashRun, plan: FlashPlan): Promise<void> {
+  for (const review of plan.reviews) await confirmReview(run, review);
+  for (const question of plan.questions) await unlessInterrupted(run.confirm(question), run.signal);
+  for (const line of plan.overview) run.reporter.detail(`plan: ${line}`);
+}
+
+async function confirmReview(run: FlashRun, review: Review): Promise<void> {
+  if (review.kind === 'undo') return confirmUndo(run, review);
+  if (review.kind === 'members') return confirmRemovals(run, review);
+  const { dryRun, yes } = run.options;
+  if (dryRun || yes) run.reporter.warn(review.statement);
+  else await confirmOrCancel(run, review.statement);
+}
+
+/** Prints what the overview leaves out, and returns the reports of a dry run. */
+export function printSteps(
+  { steps }: Pick<FlashPlan, 'steps'>,
+  reporter: FlashReporter,
+): FlashReport[] {
+  const printBoard = (board: BoardPlan): FlashReport => {
+    for (const warning of board.warnings) reporter.warn(warning);
+    for (const line of actionLines(board, { dryRun: true })) reporter.log(line);
+    return plannedReport(board);
+  };
+  return steps.flatMap((step) => {
+    if (step.kind === 'note') reporter[step.level](step.text);
+    if (step.kind === 'flash-board') return printBoard(step.board);
+    if (step.kind !== 'roll-out') return [];
+    return step.boards.map((board) => {
+      reporter.log(factsLine(board.id, board.board, board.facts));
+      return printBoard(board);
+    });
+  });
 }

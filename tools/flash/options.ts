@@ -111,7 +111,7 @@ export function addFlashCommand(program: Command): void {
     .addHelpText('after', HELP)
     .action(async (id, { wait: waitMs, ...options }) => {
       const user = command.getOptionValueSource('user') === 'default' ? undefined : options.user;
-      await (await import('./action.ts')).run({ id, waitMs, set: [], ...options, user });
+      await (await import('./action.ts')).run({ id, waitMs, ...options, user });
     });
   leadHelpWith(addRepairOptions(command), LEAD);
 }

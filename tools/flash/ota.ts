@@ -31,28 +31,27 @@ import { signatureWarnings } from '../swarm-file/signature-warnings.ts';
 import { selectedZone } from '../swarm-file/swarm-file.ts';
 import { DeploymentBase, type RemoteBoard } from './base/deployment-base.ts';
 import { mqttVersions } from './base/versions.ts';
-import { settingsText } from './board/apply-settings.ts';
-import type { FlashCommand } from './command.ts';
-import type { FlashReporter } from './context.ts';
-import { etcFilesOf } from './etc/etc-files.ts';
-import { type LocalProgram, localProgram } from './ota/local-program.ts';
+import { settingsText } from './board/board-plan.ts';
+import type { FlashOptions, FlashReporter, FlashRun } from './context.ts';
+import { type Etc, etcFilesOf } from './etc/etc-files.ts';
 import {
   abortUpdate,
   describeUpdate,
   readBoardInfo,
-  type SendUpdateOptions,
   sendUpdate,
   type UpdateOutcome,
 } from './ota/send-update.ts';
-import { type ProgramNotes, reportNotes } from './program/notes.ts';
+import { type LocalProgram, localProgram } from './ota/sender.ts';
+import type { SendUpdateOptions } from './ota/update-connection.ts';
 import { NO_PROGRAM, programOf } from './program/program-files.ts';
 import { openReleaseSource } from './release-source.ts';
 import { type FlashResult, runAndReport } from './result.ts';
+import { reportFiles } from './run/load.ts';
 
 /** How long the guard lets pip install a program's requirements, before the trial. */
 const INSTALL_MS = 30 * 60_000;
 
-export async function run(command: FlashCommand): Promise<void> {
+export async function run(command: FlashOptions): Promise<void> {
   checkOptions(command);
   await runAndReport(command, async (flashRun) => {
     const { reporter, signal } = flashRun;
@@ -80,7 +79,7 @@ export async function run(command: FlashCommand): Promise<void> {
     const { downgrade = false, dryRun = false } = command;
     for (const warning of [...simulatedAmongReal([config]), ...signatureWarnings(config)])
       reporter.warn(warning);
-    const programs = readPrograms(config, ids, dryRun, reporter);
+    const programs = readPrograms(flashRun, config, ids);
     await using packages = openReleaseSource(command, reporter);
     await packages.check();
     const base = new DeploymentBase(flashRun, config);
@@ -103,11 +102,11 @@ export async function run(command: FlashCommand): Promise<void> {
           dryRun,
           command: commandChecksum(board),
           settings: liveSettingsOf(config, next),
-          warn: (line) => reporter.warn(line),
+          warn: reporter.warn,
           waitMs: command.waitMs + ('requirements' in board ? INSTALL_MS : 0),
         });
         base.recordSuccess(next);
-        members.push(report(command, reporter, next, outcome));
+        members.push(report(flashRun, next, outcome));
       } catch (error) {
         throw all && error instanceof FlashError ? stoppedAt(error, members) : error;
       }
@@ -118,7 +117,7 @@ export async function run(command: FlashCommand): Promise<void> {
 
 /** Stops at the first unavailable member. Those before it can still be updated. */
 async function readBoards(
-  { all }: FlashCommand,
+  { all }: FlashOptions,
   ids: readonly string[],
   sending: (id: string) => SendUpdateOptions,
   local: (id: string) => Versions,
@@ -139,35 +138,30 @@ async function readBoards(
 
 /** Reads all programs at once, so that an edit during the update cannot mix two versions. */
 function readPrograms(
+  run: FlashRun,
   config: SwarmConfig,
   ids: readonly string[],
-  isDryRun: boolean,
-  reporter: FlashReporter,
 ): Map<string, LocalProgram | ConfigError> {
-  const warned = new Set<string>();
-  const notes: ProgramNotes[] = [];
+  const notes: Pick<Etc, 'warnings' | 'program'>[] = [];
   const pool = new Map<string, Buffer>();
   const read = (id: string): LocalProgram | ConfigError => {
     try {
-      const { files, warnings, leftOut, exposed } = programOf(config, id);
-      for (const warning of warnings) warned.add(warning);
-      notes.push({ leftOut, exposed });
-      return localProgram(files, pool);
+      const program = programOf(config, id);
+      notes.push({ warnings: program.warnings, program: { ...program, files: [] } });
+      return localProgram(program.files, pool);
     } catch (error) {
       if (error instanceof ConfigError) return error;
       throw error;
     }
   };
   const programs = new Map(ids.map((id) => [id, read(id)]));
-  for (const warning of warned) reporter.warn(warning);
-  reportNotes(notes, isDryRun, reporter);
+  reportFiles(run, notes);
   return programs;
 }
 
 /** Prints one member's outcome. With an outdated configuration, it is a warning. */
 function report(
-  command: FlashCommand,
-  reporter: FlashReporter,
+  { options: command, reporter }: FlashRun,
   id: string,
   { verdict, release, bytes, program, board, hasNewSettings }: UpdateOutcome,
 ): FlashResult {
@@ -209,7 +203,7 @@ export function outdatedText(
 
 /** Whether flashing over ssh would change more of the configuration than MQTT can. */
 function isOutdated(
-  { config, set }: FlashCommand,
+  { config, set }: FlashOptions,
   reporter: FlashReporter,
   id: string,
   { configuration = null, settings }: UpdateBoard,
@@ -238,7 +232,7 @@ function stoppedAt(error: FlashError, members: readonly FlashResult[]): FlashErr
   return new FlashError(error.kind, message, { cause: error, details: { members } });
 }
 
-function checkOptions({ id, all, abort, status, rollback, monitor }: FlashCommand): void {
+function checkOptions({ id, all, abort, status, rollback, monitor }: FlashOptions): void {
   if (all && (id !== undefined || abort))
     throw usageError(
       '--all cannot be used with a member ID or --abort; remove --all and specify one member',
@@ -274,7 +268,7 @@ function otaObstacle({ telemetry, roster }: SwarmConfig, id: string): string | n
 }
 
 /** The signing key. Throws unless it matches the public key in the swarm file. */
-function trustedKey({ releaseKey }: FlashCommand, config: SwarmConfig): KeyObject {
+function trustedKey({ releaseKey }: FlashOptions, config: SwarmConfig): KeyObject {
   const path = releaseKey ?? join(dirname(config.file), RELEASE_KEY_FILE);
   const file = shownPath(config.file);
   if (config.update === null) {

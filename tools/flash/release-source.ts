@@ -5,6 +5,7 @@
 
 import type { Manifest, ReleaseFile } from '../../firmware/update/index.ts';
 import { readRelease } from '../release/read-release.ts';
+import { FlashError } from '../shell/flash-error.ts';
 
 /** A local release, verified against its checksum list. */
 export interface LocalRelease {
@@ -63,4 +64,17 @@ export function openReleaseSource(
       for (const release of opened.splice(0)) await release[Symbol.asyncDispose]();
     },
   };
+}
+
+/** The oldest release that can share a swarm with this one is 0.7.0. `releases` are the versions or IDs that the board runs and would get. */
+export function requireSupported(
+  id: string,
+  releases: readonly (string | null | undefined)[],
+): void {
+  const old = releases.find((release) => /^0\.[1-6]\./.test(release ?? ''));
+  if (old)
+    throw new FlashError(
+      'refused',
+      `${id} cannot be updated from or to release ${old}; flash it with Roost 0.7.0 first (docs/reference/upgrading.md). No board was changed`,
+    );
 }

@@ -1,49 +1,47 @@
-/** Prints the result of `roost flash` as JSON or text, and maps its errors to exit codes. */
+/** Prints the result of `roost flash` as JSON or text, and its progress. */
 
 import { errorMessage } from '../../src/common/format.ts';
 import { plainLine } from '../../src/common/plain-text.ts';
 import { confirmation } from '../cli/confirm.ts';
-import { EXIT, type ExitCode, ExitError } from '../cli/errors.ts';
-import { withInvokedCommand } from '../cli/shell.ts';
+import { onStopSignal } from '../cli/errors.ts';
+import { printJson, withInvokedCommand } from '../cli/say.ts';
 import { withMissingSecrets } from '../keys/missing-secrets.ts';
 import { FlashError } from '../shell/flash-error.ts';
-import type { FlashCommand } from './command.ts';
-import type { FlashReporter, FlashRun } from './context.ts';
-
-const CODES: Readonly<Record<FlashError['kind'], ExitCode>> = {
-  refused: EXIT.config,
-  unreachable: EXIT.unreachable,
-  'time-out': EXIT.timeout,
-  'rolled-back': EXIT.timeout,
-  interrupted: EXIT.fault,
-};
+import type { FlashOptions, FlashReporter, FlashRun } from './context.ts';
 
 /** The document that `--json` prints. It always has a `schemaVersion`. */
 export type FlashResult = Readonly<Record<string, unknown>>;
 
-/** Runs `act`, prints its result, and converts a FlashError into an ExitError. */
+/** Runs `act`, and prints its result or its failure. */
 export async function runAndReport(
-  command: FlashCommand,
+  command: FlashOptions,
   act: (run: TerminalRun) => Promise<FlashResult>,
 ): Promise<void> {
   const { json, id } = command;
-  const interruption = listenForInterruption();
+  const interruption = new AbortController();
+  let caught: NodeJS.Signals | undefined;
+  // Ctrl-C aborts the work first, so that the command can still report the state of the board.
+  onStopSignal((signal) => {
+    // A second signal terminates immediately.
+    if (caught) end(signal);
+    caught = signal;
+    interruption.abort();
+  });
   const run = terminalRun(command, interruption.signal);
   try {
     const { text, ...document } = await act(run);
     run.reporter.clear();
-    if (json) print(document);
+    if (json) printJson(document);
     else if (typeof text === 'string') process.stdout.write(`${withInvokedCommand(text)}\n`);
   } catch (thrown) {
     const error = withMissingSecrets(thrown, command);
     run.reporter.explainFailure();
-    if (json) print(failure(id, error));
-    if (!(error instanceof FlashError)) throw error;
-    if (error.kind === 'interrupted') {
+    if (json) printJson(failure(id, error));
+    if (error instanceof FlashError && error.kind === 'interrupted') {
       process.stderr.write(`\nroost: ${withInvokedCommand(error.message)}\n`);
-      interruption.reraise();
+      if (caught) end(caught);
     }
-    throw new ExitError(error.message, CODES[error.kind], { cause: error });
+    throw error;
   }
 }
 
@@ -59,40 +57,6 @@ function failure(id: string | undefined, error: unknown): FlashResult {
   };
 }
 
-function print(document: FlashResult): void {
-  process.stdout.write(`${JSON.stringify(document)}\n`);
-}
-
-interface Interruption {
-  readonly signal: AbortSignal;
-  /** If a signal was caught, raises it again to terminate the process. */
-  reraise(): void;
-}
-
-const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
-
-/**
- * Handles Ctrl-C during flashing: aborts the work first, so that the command can still report the
- * state of the board.
- */
-function listenForInterruption(): Interruption {
-  const controller = new AbortController();
-  let caught: NodeJS.Signals | null = null;
-  for (const signal of SIGNALS)
-    process.on(signal, () => {
-      // A second signal terminates immediately.
-      if (caught !== null) end(signal);
-      caught = signal;
-      controller.abort();
-    });
-  return {
-    signal: controller.signal,
-    reraise() {
-      if (caught !== null) end(caught);
-    },
-  };
-}
-
 function end(signal: NodeJS.Signals): void {
   process.removeAllListeners(signal);
   process.kill(process.pid, signal);
@@ -103,16 +67,18 @@ const REDRAW_MS = 100;
 interface TerminalReporter extends FlashReporter {
   /** Erases the progress line, before anything else writes to the terminal. */
   clear(): void;
+  /** Shows `text` as the progress line, unless it has just been drawn and the work goes on. */
+  progress(text: string, isComplete: boolean): void;
   /** Prints the details that were held back since the last board was done. */
   explainFailure(): void;
 }
 
-interface TerminalRun extends FlashRun {
+export interface TerminalRun extends FlashRun {
   readonly reporter: TerminalReporter;
 }
 
 /** Connects a flashing run to the terminal. */
-export function terminalRun(options: FlashCommand, signal: AbortSignal): TerminalRun {
+export function terminalRun(options: FlashOptions, signal: AbortSignal): TerminalRun {
   const reporter = createFlashReporter(options);
   const confirm = confirmation(options);
   return {
@@ -128,7 +94,7 @@ export function terminalRun(options: FlashCommand, signal: AbortSignal): Termina
 
 /** Writes to stderr. On a terminal, the latest detail or a bar shows the progress in one line. */
 export function createFlashReporter(
-  { verbose, dryRun, logs }: Pick<FlashCommand, 'verbose' | 'dryRun' | 'logs'>,
+  { verbose, dryRun, logs }: Pick<FlashOptions, 'verbose' | 'dryRun' | 'logs'>,
   stream: NodeJS.WriteStream = process.stderr,
 ): TerminalReporter {
   let details: string[] = [];
@@ -143,6 +109,11 @@ export function createFlashReporter(
     stream.write(`\r\x1b[K${plainLine(text).slice(0, (stream.columns || 80) - 1)}`);
     isDrawn = true;
   };
+  const progress = (text: string, isComplete: boolean): void => {
+    if (!stream.isTTY || (!isComplete && performance.now() - drawnAtMs < REDRAW_MS)) return;
+    drawnAtMs = performance.now();
+    draw(text);
+  };
   const line = (text: string): void => {
     clear();
     // Indented lines quote a file or a board's output.
@@ -150,6 +121,7 @@ export function createFlashReporter(
   };
   return {
     clear,
+    progress,
     log: line,
     warn: (text) => line(`warning: ${text}`),
     detail(text) {
@@ -167,13 +139,11 @@ export function createFlashReporter(
       for (const text of details.splice(0)) line(text);
     },
     onBytes(sent, total) {
-      if (!stream.isTTY || total === 0) return;
-      if (sent < total && performance.now() - drawnAtMs < REDRAW_MS) return;
-      drawnAtMs = performance.now();
+      if (total === 0) return;
       const share = sent / total;
       const bar = '█'.repeat(Math.round(share * 20)).padEnd(20, '·');
       const sizes = `${(sent / 1e6).toFixed(1)} of ${(total / 1e6).toFixed(1)} MB`;
-      draw(`${bar} ${String(Math.round(share * 100)).padStart(3)} %  ${sizes}`);
+      progress(`${bar} ${String(Math.round(share * 100)).padStart(3)} %  ${sizes}`, sent >= total);
     },
   };
 }

@@ -6,7 +6,8 @@
  */
 
 import { randomBytes } from 'node:crypto';
-import { dirname, resolve } from 'node:path';
+import { existsSync, readFileSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
 import {
   decodeText,
   MAX_SECRET_BYTES,
@@ -15,11 +16,10 @@ import {
   shownPath,
   sshAddressOf,
 } from '../../firmware/config/index.ts';
-import { commandFor } from '../../firmware/index.ts';
+import { commandFor, quoted } from '../../firmware/index.ts';
 import { formatBytes } from '../../src/common/format.ts';
-import { askSecret } from '../cli/ask-secret.ts';
+import { askSecret } from '../cli/confirm.ts';
 import { usageError } from '../cli/errors.ts';
-import { quoted } from '../cli/shell.ts';
 import { NewSecrets } from '../hub/secrets.ts';
 import { recordPlans, reviewMembers } from '../members/adopt-plans.ts';
 import { flashAllCommand } from '../members/next-steps.ts';
@@ -27,53 +27,50 @@ import { hostnameProblem } from '../shell/host-names.ts';
 import { isIdentical, knownAddress, rememberAddress } from '../shell/ssh/known-address.ts';
 import { etcTar } from '../shell/tar-stream.ts';
 import { DeploymentBase } from './base/deployment-base.ts';
-import type { FlashCommand } from './command.ts';
-import type { FlashRun } from './context.ts';
+import { type FlashOptions, type FlashRun, idOf } from './context.ts';
 import type { Etc } from './etc/etc-files.ts';
 import { nativeModuleProblems } from './program/native-modules.ts';
-import { reportNotes } from './program/notes.ts';
 import { describeProgram, planProgram } from './program/transfer.ts';
 import { type FlashResult, runAndReport } from './result.ts';
+import { completeSecrets, keepSecrets, reportFiles } from './run/load.ts';
 import { etcOf } from './run/member-etc.ts';
 import { confirmRemovals, surveyMembers } from './run/members.ts';
-import { completeSecrets, keepSecrets } from './run/secrets.ts';
 import { type Card, readCard } from './sd/card.ts';
-import { CARD_ARCH, cardPackage } from './sd/card-package.ts';
-import type { CardRequest } from './sd/card-request.ts';
-import { cardAddress, defaultLogin, reachesCard } from './sd/login.ts';
-import { bytesOf, type CardPlan, planCard } from './sd/plan.ts';
-import { reportOf } from './sd/report.ts';
+import { type CardRequest, PAYLOAD_FOLDER, REPORT_NAME } from './sd/card-request.ts';
+import { bytesOf, CARD_ARCH, type CardPlan, cardPackage, planCard } from './sd/plan.ts';
 import {
   type CardSettings,
+  cardAddress,
   checkHost,
   checkUser,
+  defaultLogin,
   ownTimeZone,
+  reachesCard,
   readSshKeys,
 } from './sd/settings.ts';
 import { checkSsid, countryOf, type Wifi, wifiOf } from './sd/wifi.ts';
 import { checkFreeSpace, writeCard } from './sd/write-card.ts';
-import { idOf } from './usage.ts';
 
 /** A first boot, including joining the Wi-Fi, takes longer than a restart. */
 const FIRST_WAIT_MS = 120_000;
 const NEEDS_NETWORK =
   'the board needs internet access on its first boot to install the Python requirements, unless they are all local wheels';
 
-export async function run(command: FlashCommand): Promise<void> {
-  await runAndReport(command, (flashRun) => carryOut(command, flashRun));
+export function run(command: FlashOptions): Promise<void> {
+  return runAndReport(command, carryOut);
 }
 
-async function carryOut(command: FlashCommand, flashRun: FlashRun): Promise<FlashResult> {
+async function carryOut(flashRun: FlashRun): Promise<FlashResult> {
+  const { options: command, reporter, signal } = flashRun;
   checkOptions(command);
-  const folder = resolve(command.sd!);
-  if (command.status) return statusOf(readCard(folder, command.os), command.id);
+  const read = (): Card => readCard(resolve(command.sd!), command.os ?? 'auto');
+  if (command.status) return statusOf(read(), command.id);
   const id = idOf(command);
-  const card = readCard(folder, command.os);
+  const card = read();
   using secrets = new NewSecrets();
   completeSecrets(secrets, command);
   const checked = etcOf(command, id);
   const settings = await settingsOf(command, checked);
-  const { reporter, signal } = flashRun;
   const members = await surveyMembers(flashRun, checked.zones, []);
   await confirmRemovals(flashRun, reviewMembers(members));
   if (!command.dryRun) recordPlans(members, reporter.log);
@@ -90,7 +87,7 @@ async function carryOut(command: FlashCommand, flashRun: FlashRun): Promise<Flas
   };
   const plan = planCard(card, request, command.force === true);
   checkFreeSpace(card, plan);
-  for (const warning of etc.warnings) reporter.warn(warning);
+  reportFiles(flashRun, [etc]);
   const target = { arch: CARD_ARCH, folder: dirname(etc.zones[0]!.file) };
   for (const problem of nativeModuleProblems(etc.program, target)) reporter.warn(problem);
   const misnamed = hostnameProblem(etc, settings.host);
@@ -104,7 +101,6 @@ async function carryOut(command: FlashCommand, flashRun: FlashRun): Promise<Flas
     );
   for (const moved of etc.moved) reporter.detail(moved);
   const isDry = command.dryRun === true;
-  reportNotes([etc.program], isDry, reporter);
   if (program.version !== null) reporter.detail(describeProgram(program, isDry));
   if (program.hasNewRequirements) reporter.warn(NEEDS_NETWORK);
   if (!isDry) {
@@ -126,7 +122,7 @@ async function carryOut(command: FlashCommand, flashRun: FlashRun): Promise<Flas
   return { ...documentOf(card, plan, request, isDry), program: program.version, text };
 }
 
-function checkOptions(command: FlashCommand): void {
+function checkOptions(command: FlashOptions): void {
   if (command.all)
     throw usageError(
       '--all cannot be used with --sd; write one card per member with roost flash ID --sd FOLDER',
@@ -149,7 +145,7 @@ function checkOptions(command: FlashCommand): void {
 }
 
 async function settingsOf(
-  command: FlashCommand,
+  command: FlashOptions,
   { id, address, zones }: Etc,
 ): Promise<CardSettings> {
   const login = defaultLogin(id, sshAddressOf(zones[0]!, id), address?.host);
@@ -162,7 +158,7 @@ async function settingsOf(
   };
 }
 
-async function wifiFrom(command: FlashCommand): Promise<Wifi | null> {
+async function wifiFrom(command: FlashOptions): Promise<Wifi | null> {
   const { wifi: ssid, country, wifiPasswordFile } = command;
   if (ssid === undefined || country === undefined) return null;
   // Validate first, so that the user does not type a password in vain.
@@ -256,9 +252,20 @@ function documentOf(
   };
 }
 
+const MAX_LINES = 40;
+
 /** The state of a card, before or after its first boot. */
-function statusOf(card: Card, id: string | undefined): FlashResult {
-  const { state, log, isWaiting, holdsKey } = reportOf(card);
+export function statusOf(card: Card, id?: string): FlashResult {
+  const payload = join(card.folder, PAYLOAD_FOLDER);
+  const isWaiting = existsSync(payload);
+  const holdsKey = existsSync(join(payload, 'etc.tar'));
+  const path = join(card.folder, REPORT_NAME);
+  const text = existsSync(path) ? readFileSync(path, 'utf8') : '';
+  const log = text
+    .split('\n')
+    .filter((line) => line !== '')
+    .slice(-MAX_LINES);
+  const state = stateOf(isWaiting, holdsKey, log);
   const lines = log.map((line) => `\n  ${line}`).join('');
   return {
     schemaVersion: 1,
@@ -271,4 +278,15 @@ function statusOf(card: Card, id: string | undefined): FlashResult {
     log,
     text: `${card.folder}: ${SYSTEMS[card.os]}; ${state}${lines}`,
   };
+}
+
+function stateOf(isWaiting: boolean, holdsKey: boolean, log: readonly string[]): string {
+  if (holdsKey && log.length === 0)
+    return "the board has not booted yet; the card still contains the member's key";
+  if (holdsKey) return "first-boot setup failed; the member's key is still on the boot partition";
+  if (isWaiting)
+    return 'first-boot setup started but has not finished; the key is no longer on the boot partition';
+  return log.length > 0
+    ? 'first-boot setup has finished'
+    : 'roost flash has not written to this card';
 }

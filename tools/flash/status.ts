@@ -6,10 +6,9 @@ import { mainBroker } from '../broker/hub-settings.ts';
 import type { BoardShell } from '../shell/board-shell.ts';
 import { selectedZone } from '../swarm-file/swarm-file.ts';
 import { type Facts, healthText, requireBoardOf } from './board/facts.ts';
-import type { Verdict } from './board/guard.ts';
-import { shippedGuard } from './board/guard-files.ts';
+import { shippedGuard, type Verdict } from './board/guard.ts';
 import { readBoardStatus } from './board/installed-board.ts';
-import type { FlashCommand } from './command.ts';
+import type { FlashOptions } from './context.ts';
 import { bridgeStatus, monitorPage } from './hub/monitor.ts';
 import { programVersion } from './program/program-files.ts';
 import type { FlashResult } from './result.ts';
@@ -17,7 +16,7 @@ import { etcOf, isHub } from './run/member-etc.ts';
 
 export async function boardStatus(
   shell: BoardShell,
-  command: FlashCommand,
+  command: FlashOptions,
   id: string,
 ): Promise<FlashResult> {
   const { facts, verdict } = await readBoardStatus(shell, shippedGuard());
@@ -73,7 +72,7 @@ export async function boardStatus(
 }
 
 /** Null if only the board knows its address. */
-function monitorHost(command: FlashCommand, id: string): string | null {
+function monitorHost(command: FlashOptions, id: string): string | null {
   const zone = selectedZone(command, { member: id });
   return isHub(zone, id) ? mainBroker(zone)!.host : null;
 }
@@ -86,7 +85,7 @@ function verdictText(verdict: Verdict): string {
 /** The board's program, compared with the one on this machine. No row if neither has one. */
 export function programRows(
   { program }: Pick<Facts, 'program'>,
-  command: FlashCommand,
+  command: FlashOptions,
   id: string,
 ): [string, string][] {
   const onBoard =

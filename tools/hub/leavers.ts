@@ -38,17 +38,13 @@ export function isRevoked(config: SwarmConfig, id: string): boolean {
 
 /** Without an account, a member cannot publish its last will, and would stay `online` forever. */
 export async function clearRetained(config: SwarmConfig, ids: readonly string[]): Promise<void> {
-  const broker = await openCleanBroker({
+  await using broker = await openCleanBroker({
     url: config.telemetry!.urls,
     credentials: brokerCredentials(config, ADMINISTRATOR_USER),
   });
-  try {
-    const { messages } = await broker.readRetained(usualTopics(config, ids));
-    for (const { topic } of leftoversOf(config, messages, { all: false }).topics)
-      await broker.clear(topic);
-  } finally {
-    await broker.close();
-  }
+  const { messages } = await broker.readRetained(usualTopics(config, ids));
+  for (const { topic } of leftoversOf(config, messages, { all: false }).topics)
+    await broker.clear(topic);
 }
 
 export interface Departures {

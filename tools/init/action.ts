@@ -14,16 +14,15 @@ import {
   writeNewKey,
   writeNewSecret,
 } from '../../firmware/config/index.ts';
-import { swarmCommand } from '../../firmware/index.ts';
+import { onFile, quoted, swarmCommand } from '../../firmware/index.ts';
 import { hasController } from '../../src/protocol/index.ts';
 import { NOTIFY_FILE, TOKENS_FILE } from '../broker/hub-settings.ts';
 import { brokerLine } from '../broker/mosquitto/readme.ts';
 import { usageError } from '../cli/errors.ts';
-import { say } from '../cli/say.ts';
-import { onFile, quoted, withInvokedCommand } from '../cli/shell.ts';
+import { say, warn, withInvokedCommand } from '../cli/say.ts';
 import { guardWarnings } from '../doctor/checked-swarm.ts';
 import { NewSecrets } from '../hub/secrets.ts';
-import { ignoreSecrets } from '../keys/ignore-secrets.ts';
+import { ignoreSecrets } from '../keys/missing-secrets.ts';
 import { capacityWarnings } from '../plan/capacity-warnings.ts';
 import { addBroker, secureUrl } from './add-broker.ts';
 import { parseAddresses } from './addresses.ts';
@@ -87,7 +86,7 @@ export function run({ config, mosquitto, ...options }: Options): Promise<void> |
 }
 
 async function warnOfCapacity(config: SwarmConfig): Promise<void> {
-  for (const warning of await capacityWarnings(config)) say(`warning: ${warning}`);
+  for (const warning of await capacityWarnings(config)) warn(warning);
 }
 
 function newSwarm(
@@ -173,14 +172,14 @@ function newSwarm(
     const addresses = boardIds(options).map((id) => `${id} is ${sshAddressOf(config, id)}`);
     say(`${addresses.join(', ')}; to change an address, edit ssh in ${swarmFile}`);
   }
-  for (const warning of guardWarnings(config)) say(`warning: ${warning}`);
+  for (const warning of guardWarnings(config)) warn(warning);
   if (
     own &&
     !own.isSimulated &&
     (rest.robots > ROVER_LIMITS.robots || rest.pads > ROVER_LIMITS.pads)
   )
-    say(
-      `warning: the tape in ${own.motors} leads ${ROVER_LIMITS.robots} robots to one dock; for more, add your own navigation`,
+    warn(
+      `the tape in ${own.motors} leads ${ROVER_LIMITS.robots} robots to one dock; for more, add your own navigation`,
     );
   if (mosquitto !== null) addBroker({ zones: [config], folder: mosquitto, url: null });
   if (hasHub) process.stdout.write(hubSteps(swarmFile, options, topic));

@@ -2,16 +2,15 @@
 
 import { join, resolve } from 'node:path';
 import { parseBrokerUrl } from '../../firmware/config/choices.ts';
-import type { SwarmConfig } from '../../firmware/config/index.ts';
-import { configError, shownPath } from '../../firmware/config/index.ts';
+import { configError, type SwarmConfig, shownPath } from '../../firmware/config/index.ts';
+import { quoted } from '../../firmware/index.ts';
 import { type BrokerAddress, isSecure } from '../../firmware/mqtt/index.ts';
+import { brokerUrlsOf } from '../broker/hub-settings.ts';
 import { LOOPBACK_HOSTS } from '../broker/mosquitto/configuration.ts';
 import { otherBrokerNotes, swarmFileLines } from '../broker/mosquitto/readme.ts';
 import { setUpMosquitto } from '../broker/mosquitto/set-up.ts';
-import { brokerUrlsOf } from '../broker/urls.ts';
-import { EXIT, ExitError } from '../cli/errors.ts';
+import { usageError } from '../cli/errors.ts';
 import { say } from '../cli/say.ts';
-import { quoted } from '../cli/shell.ts';
 
 interface AddBroker {
   /** All zones of one swarm file. */
@@ -30,7 +29,7 @@ export function secureUrl(url: string): string {
   if (!isSecure(address) || address.userName !== null) {
     const hint = `use --broker mqtts://HOST:${PORT}`;
     const text = `${address.shown}: --mosquitto requires a TLS URL without a username`;
-    throw new ExitError(`${text}; ${hint}`, EXIT.usage);
+    throw usageError(`${text}; ${hint}`);
   }
   return url;
 }
@@ -90,6 +89,6 @@ function nextSteps(options: Parameters<typeof swarmFileLines>[0], isInFile: bool
 
 function addressOf(url: string): BrokerAddress {
   const address = parseBrokerUrl(url);
-  if (typeof address === 'string') throw new ExitError(address, EXIT.usage);
+  if (typeof address === 'string') throw usageError(address);
   return address;
 }

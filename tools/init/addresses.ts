@@ -1,7 +1,7 @@
 /** Reads the option --ssh of `roost init`. */
 
 import { isSshTemplate, parseSshAddress } from '../../firmware/config/index.ts';
-import { EXIT, ExitError } from '../cli/errors.ts';
+import { usageError } from '../cli/errors.ts';
 import type { NewSwarm } from './new-swarm.ts';
 
 /**
@@ -16,9 +16,8 @@ export function parseAddresses(
 ): Pick<NewSwarm, 'ssh' | 'ownSsh'> {
   const refuse = (what: string): never => {
     const list = ids.slice(0, 3).map((id, index) => `${id}=pi@192.168.1.${21 + index}`);
-    throw new ExitError(
+    throw usageError(
       `--ssh: ${what}; use, for example, --ssh pi@%id.local or --ssh ${list.join()}`,
-      EXIT.usage,
     );
   };
   const ownSsh = new Map<string, string>();

@@ -2,8 +2,9 @@
 
 import { randomBytes } from 'node:crypto';
 import { HUB_URL } from '../../firmware/config/choices.ts';
-import { EXIT, ExitError } from '../cli/errors.ts';
-import { onFile, withInvokedCommand } from '../cli/shell.ts';
+import { onFile } from '../../firmware/index.ts';
+import { usageError } from '../cli/errors.ts';
+import { withInvokedCommand } from '../cli/say.ts';
 import { secureUrl } from './add-broker.ts';
 import { boardIds, hasBoardFiles, hasWiredPads, type NewSwarm } from './new-swarm.ts';
 import { ownProgramOf, roverNote } from './own-program.ts';
@@ -18,16 +19,12 @@ export function hubUrl(options: HubOptions, given: string | undefined): string {
   const { hub = '' } = options;
   const ids = boardIds(options);
   if (!ids.includes(hub))
-    throw new ExitError(
+    throw usageError(
       `--hub must name a robot or a pad with a controller, but got '${hub}'; use, for example, --hub ${ids.at(-1)}`,
-      EXIT.usage,
     );
   if (given === undefined) return HUB_URL;
   if (given.startsWith('mqtts://')) return secureUrl(given);
-  throw new ExitError(
-    "the hub's broker uses TLS; remove --broker, or use --broker mqtts://HOST:8883",
-    EXIT.usage,
-  );
+  throw usageError("the hub's broker uses TLS; remove --broker, or use --broker mqtts://HOST:8883");
 }
 
 /** The further pads that the hub can run, because they are unwired and the hub is a pad too. */

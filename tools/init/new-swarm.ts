@@ -19,7 +19,7 @@ import {
 import { type GuardName, isPassive, robotsAccept } from '../../src/protocol/index.ts';
 import type { TimingProfile } from '../../src/radio/timing.ts';
 import { RECOMMENDED_CHARGING } from '../../src/roles/charging/index.ts';
-import { flowText } from '../swarm-file/append-entry.ts';
+import { flowText } from '../swarm-file/yaml-text.ts';
 import { ownProgramOf } from './own-program.ts';
 import { TURTLEBOT_CHARGING, TURTLEBOT_NOTE, turtlebotEntry } from './turtlebot4.ts';
 

@@ -5,8 +5,7 @@ import { join, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { LIBRARY_URL } from '../../hardware/program/node-runtime.ts';
 import { isObject, parseJson } from '../../src/common/json.ts';
-import { EXIT, ExitError } from '../cli/errors.ts';
-import { exampleFile } from './example-file.ts';
+import { usageError } from '../cli/errors.ts';
 
 export interface OwnProgram {
   /** The keys of a robot's `board`, without `leaveMs`. */
@@ -84,9 +83,8 @@ export function isCommonJsProject(folder: string): boolean {
   // Node.js accepts a byte order mark, which `trim` removes.
   const manifest = parseJson(readFileSync(path, 'utf8').trim());
   if (isObject(manifest)) return manifest.type !== 'module';
-  throw new ExitError(
+  throw usageError(
     `${path} is not a valid JSON object, so Node.js cannot start a program there; correct it, or choose a new directory`,
-    EXIT.usage,
   );
 }
 
@@ -130,4 +128,9 @@ function tsconfigJson(folder: string): string {
 
 function json(value: object): string {
   return `${JSON.stringify(value, null, 2)}\n`;
+}
+
+/** The absolute path of a file in examples/. */
+export function exampleFile(name: string): string {
+  return join(import.meta.dirname, '../../examples', name);
 }

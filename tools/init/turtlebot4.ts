@@ -3,11 +3,11 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { sshDestination } from '../../firmware/config/index.ts';
+import { onFile, quoted } from '../../firmware/index.ts';
 import { exampleDockPose, exampleWaitingPose } from '../../hardware/ros2/example-poses.ts';
 import { RECOMMENDED_CHARGING } from '../../src/roles/charging/index.ts';
-import { onFile, quoted } from '../cli/shell.ts';
-import { flowText } from '../swarm-file/append-entry.ts';
-import { exampleFile } from './example-file.ts';
+import { flowText } from '../swarm-file/yaml-text.ts';
+import { exampleFile } from './own-program.ts';
 
 /** Off its dock, a TurtleBot 4 powers off at 12 %, and warns from 20 %. */
 export const TURTLEBOT_CHARGING = {

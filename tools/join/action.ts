@@ -5,7 +5,6 @@
 
 import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import type { SwarmConfig } from '../../firmware/config/index.ts';
 import {
   ADMINISTRATOR_ID,
   boardOf,
@@ -19,30 +18,30 @@ import {
   readBytes,
   requireKeyFile,
   resolveMemberId,
+  type SwarmConfig,
   secretText,
   shownPath,
   sshAddressOf,
   writeNewSecret,
 } from '../../firmware/config/index.ts';
-import { commandFor, swarmCommand } from '../../firmware/index.ts';
+import { commandFor, quoted, swarmCommand } from '../../firmware/index.ts';
 import { checkScope } from '../../firmware/member/index.ts';
 import { replaceFile } from '../../firmware/store/index.ts';
 import { newestKey } from '../../src/wire/keyring.ts';
 import { EXIT, ExitError, usageError } from '../cli/errors.ts';
-import { say } from '../cli/say.ts';
-import { quoted } from '../cli/shell.ts';
+import { say, warn } from '../cli/say.ts';
 import {
   type Administrator,
   memberFile,
   openAdministrator,
+  requirePerMemberKeys,
   stillRevoked,
+  withKeyFileLock,
   withReadmitted,
 } from '../keys/administrator.ts';
 import { masterPathBeside } from '../keys/master.ts';
-import { requirePerMemberKeys } from '../keys/shared-key.ts';
 import { DEFAULT_PATH, parseSshTarget, type SshTarget, writeBySsh } from '../keys/ssh.ts';
 import { loadRunningSwarm } from '../members/ask-swarm.ts';
-import { withKeyFileLock } from '../rotate/change-lock.ts';
 
 interface JoinOptions {
   readonly id?: string | undefined;
@@ -94,8 +93,8 @@ function targetOf(
   { ssh, out, qr }: JoinOptions,
 ): SshTarget | null {
   if (ssh !== undefined && /^[^:]+:\d+$/.test(ssh))
-    say(
-      `warning: the number in --ssh is a file name; for a port, put ${ssh} in the ssh setting of ${id}, and omit --ssh`,
+    warn(
+      `the number in --ssh is a file name; for a port, put ${ssh} in the ssh setting of ${id}, and omit --ssh`,
     );
   if (ssh !== undefined) return parseSshTarget(ssh.replaceAll('%id', id));
   const host = out !== undefined || qr ? null : sshAddressOf(config, id);

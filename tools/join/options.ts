@@ -1,7 +1,7 @@
 /** Arguments, options and help of `roost join`. */
 
 import { type Command, Option } from 'commander';
-import { addSwarmOptions } from '../cli/shared-options.ts';
+import { addSwarmOptions, lazily } from '../cli/shared-options.ts';
 
 export function addJoinCommand(program: Command): void {
   addSwarmOptions(program.command('join'))
@@ -23,7 +23,5 @@ export function addJoinCommand(program: Command): void {
     .option('--force', 'overwrite an existing key file')
     .option('--readmit', 'readmit a revoked member with a new member key')
     .option('--master <file>', 'master key file (default: swarm.master next to the swarm key)')
-    .action(async (id, options) => {
-      await (await import('./action.ts')).run({ id, set: [], ...options });
-    });
+    .action(lazily(() => import('./action.ts')));
 }

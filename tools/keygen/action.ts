@@ -1,11 +1,20 @@
 /** `roost keygen`: creates a swarm key, a master key or a release key. It never overwrites one. */
 
-import { newKeyText } from '../../firmware/config/index.ts';
-import { EXIT, ExitError } from '../cli/errors.ts';
+import { createPrivateKey } from 'node:crypto';
+import { newKeyText, writeNewSecret } from '../../firmware/config/index.ts';
+import { pathArgument, quoted } from '../../firmware/index.ts';
+import {
+  newReleaseKeyText,
+  publicKeyText,
+  RELEASE_KEY_FILE,
+  readReleaseKey,
+} from '../../firmware/update/index.ts';
+import { EXIT, ExitError, usageError } from '../cli/errors.ts';
 import { newMasterText } from '../keys/master.ts';
-import { writeNew } from './write-new.ts';
 
 interface Options {
+  /** Defaults to swarm.key, swarm.master or release.key. `-` prints the key. */
+  readonly file?: string | undefined;
   /** Creates a master key instead of a swarm key. */
   readonly master?: boolean;
   /** Creates the key that signs releases for --ota. */
@@ -14,16 +23,17 @@ interface Options {
   readonly public?: boolean;
 }
 
-/** `file` defaults to swarm.key, swarm.master or release.key. `-` prints the key. */
-export async function run(file: string | undefined, options: Options = {}): Promise<void> {
-  const { master = false, release = false } = options;
-  if (master && release)
-    throw new ExitError('--master and --release cannot be used together', EXIT.usage);
+export function run(options: Options): void {
+  const { file, master = false, release = false } = options;
+  if (master && release) throw usageError('--master and --release cannot be used together');
   if (options.public && !release) {
-    throw new ExitError('--public requires --release', EXIT.usage);
+    throw usageError('--public requires --release');
   }
-  if (release) return (await import('./release-key.ts')).run(file, options.public ?? false);
-  const path = file ?? (master ? 'swarm.master' : 'swarm.key');
+  if (release) releaseKey(file ?? RELEASE_KEY_FILE, options.public ?? false);
+  else swarmKey(file ?? (master ? 'swarm.master' : 'swarm.key'), master);
+}
+
+function swarmKey(path: string, master: boolean): void {
   const text = master ? newMasterText() : newKeyText();
   if (path === '-') {
     process.stdout.write(text);
@@ -35,4 +45,45 @@ export async function run(file: string | undefined, options: Options = {}): Prom
       ? `roost: wrote a master key to ${path}; back it up, and never copy it to a robot or pad\n`
       : `roost: wrote a new key to ${path}; copy it to every member, and keep it secret\n`,
   );
+}
+
+/**
+ * Writes a new key and prints the swarm file line with its public half. With `publicOnly`, prints
+ * that line for the existing key.
+ */
+function releaseKey(path: string, publicOnly: boolean): void {
+  if (publicOnly) {
+    process.stdout.write(`${swarmFileLine(publicKeyText(readReleaseKey(path)))}\n`);
+    return;
+  }
+  if (path === '-') {
+    throw usageError('a release key cannot be written to stdout; specify a file');
+  }
+  const text = newReleaseKeyText();
+  writeNew(
+    path,
+    text,
+    `print its public key with: roost keygen --release --public ${quoted(pathArgument(path))}`,
+  );
+  process.stderr.write(
+    `roost: wrote a release key to ${path}; back it up, and never copy it to a robot or pad. ` +
+      'Add this line to the swarm file of every member:\n',
+  );
+  process.stdout.write(`${swarmFileLine(publicKeyText(createPrivateKey(text)))}\n`);
+}
+
+function swarmFileLine(publicKey: string): string {
+  return `update: { publicKey: "${publicKey}" }`;
+}
+
+/** `hint` tells the user what else to do if the file exists. */
+export function writeNew(path: string, text: string, hint: string): void {
+  try {
+    writeNewSecret(path, text);
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
+    throw new ExitError(`${path} already exists; specify another file, or ${hint}`, EXIT.usage, {
+      cause: error,
+    });
+  }
 }

@@ -1,6 +1,7 @@
 /** Arguments, options and help of `roost keygen`. */
 
 import type { Command } from 'commander';
+import { lazily } from '../cli/shared-options.ts';
 
 export function addKeygenCommand(program: Command): void {
   program
@@ -13,7 +14,5 @@ export function addKeygenCommand(program: Command): void {
     .option('--master', 'generate the master key, from which member keys are derived')
     .option('--release', 'generate the key that signs updates for roost flash --ota')
     .option('--public', 'with --release: print the public key of an existing release key')
-    .action(async (file, options) => {
-      await (await import('./action.ts')).run(file, options);
-    });
+    .action(lazily(() => import('./action.ts')));
 }

@@ -14,12 +14,18 @@ import {
   type KeyFile,
   keyPath,
   parseKeyFile,
+  type SwarmConfig,
   shownPath,
 } from '../../firmware/config/index.ts';
 import { StoreError } from '../../firmware/index.ts';
 import { type KeyScope, loadKeyFile } from '../../firmware/member/index.ts';
-import { describeFileError, replaceFile } from '../../firmware/store/index.ts';
-import { type MemberIndex, memberId, type Roster } from '../../src/protocol/index.ts';
+import {
+  acquireIdentity,
+  describeFileError,
+  IdentityTaken,
+  replaceFile,
+} from '../../firmware/store/index.ts';
+import { isRobot, type MemberIndex, memberId, type Roster } from '../../src/protocol/index.ts';
 import {
   KEY_BYTES,
   type KeyRing,
@@ -29,6 +35,7 @@ import {
   withKey,
   withoutOlder,
 } from '../../src/wire/keyring.ts';
+import { EXIT, ExitError } from '../cli/errors.ts';
 import { kekOf, loadMaster, masterPathBeside } from './master.ts';
 
 export interface Administrator {
@@ -162,4 +169,41 @@ export function withNextKey(
   const key = Uint8Array.from(randomBytes(KEY_BYTES));
   const next: RingKey = { id: newest.id + 1, key, revoked, overlapMs };
   return { ...file, ring: withKey(file.ring, next) };
+}
+
+/** Lets each change build on the previous one. Throws an ExitError if another process holds the lock. */
+export async function withKeyFileLock<T>(
+  administrator: Administrator,
+  act: () => Promise<T>,
+): Promise<T> {
+  const lock = await acquireIdentity(dirname(administrator.path), 'change-of-key').catch(
+    (error: unknown) => {
+      if (!(error instanceof IdentityTaken)) throw error;
+      const who = error.pid === null ? '' : ` (process ${error.pid})`;
+      throw new ExitError(
+        `another key change is in progress${who}; wait for it to finish`,
+        EXIT.config,
+      );
+    },
+  );
+  try {
+    // The file was read before locking. Another process may have distributed a key since then.
+    administrator.reload();
+    return await act();
+  } finally {
+    await lock.release();
+  }
+}
+
+/** Throws ConfigError for identical robots, whose one key file was copied before they had names. */
+export function requirePerMemberKeys(
+  { anonymous, roster, file }: SwarmConfig,
+  members: readonly MemberIndex[],
+): void {
+  if (!anonymous || !members.some((member) => isRobot(roster, member))) return;
+  throw configError(
+    shownPath(file),
+    'identical robots share one key file, so they cannot get individual keys or a new key while running',
+    'to change the key, generate a new one and reflash all members with empty state directories (docs/reference/large-sites.md)',
+  );
 }

@@ -1,6 +1,6 @@
-/** Names all the secrets that a copy of a swarm's folder lacks, as one from Git does. */
+/** Keeps a swarm's secrets out of Git, and names those that a copy of its folder therefore lacks. */
 
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import {
   ADMINISTRATOR_ID,
@@ -66,4 +66,22 @@ function secretsOf(zones: readonly SwarmConfig[]): string[] {
     ...(usesHub(config) ? ofHub() : []),
     ...users.flatMap(({ id }) => (broker.passwordFile ? keyPath(broker.passwordFile, id) : [])),
   ];
+}
+
+const GITIGNORE_HEADER =
+  '# Roost: keys and passwords are secret, and state is specific to one machine.';
+const GITIGNORE_LINES = ['*.key', '*.master', '*.password', '*.passwd', 'state/', 'mosquitto.db'];
+
+/**
+ * Adds missing lines to the folder's .gitignore. Returns its path, or null if none were missing.
+ */
+export function ignoreSecrets(folder: string, more: readonly string[]): string | null {
+  const path = join(folder, '.gitignore');
+  const present = existsSync(path) ? readFileSync(path, 'utf8') : '';
+  const known = present.split(/\r?\n/).map((line) => line.trim());
+  const missing = [...GITIGNORE_LINES, ...more].filter((line) => !known.includes(line));
+  if (missing.length === 0) return null;
+  const gap = present === '' ? '' : present.endsWith('\n') ? '\n' : '\n\n';
+  writeFileSync(path, `${gap}${[GITIGNORE_HEADER, ...missing].join('\n')}\n`, { flag: 'a' });
+  return path;
 }

@@ -5,9 +5,10 @@
  * remote side reports the file's mode and hash, which confirms that it arrived intact.
  */
 
-import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { shellWord } from '../../firmware/index.ts';
+import { errorMessage } from '../../src/common/format.ts';
+import { shellCommand } from '../shell/board-shell.ts';
+import { runProgram } from '../shell/run-program.ts';
 import { PLAIN_SESSION } from '../shell/ssh/greeting.ts';
 
 export interface SshTarget {
@@ -58,13 +59,16 @@ export async function writeBySsh(
   options: { readonly force: boolean; readonly program?: string },
 ): Promise<SshEnd> {
   const argv = ['sh', '-c', SCRIPT, 'roost', path, options.force ? 'force' : ''];
-  const command = argv.map(shellWord).join(' ');
-  const { code, stdout, spawnError } = await run(
-    options.program ?? 'ssh',
-    [...PLAIN_SESSION.flatMap((one) => ['-o', one]), '--', host, command],
-    text,
-  );
-  if (spawnError !== null) return { end: 'failed', what: `cannot run ssh: ${spawnError}` };
+  const settings = PLAIN_SESSION.flatMap((one) => ['-o', one]);
+  const ran = await runProgram(
+    [options.program ?? 'ssh', ...settings, '--', host, shellCommand(argv)],
+    {
+      input: Buffer.from(text),
+      onStderr: (output) => process.stderr.write(output),
+    },
+  ).catch(errorMessage);
+  if (typeof ran === 'string') return { end: 'failed', what: ran };
+  const { code, stdout } = ran;
   if (code === 255) return { end: 'unreachable' };
   if (code !== 0) return { end: 'failed', what: `cannot write ${path} on the remote machine` };
   // The login shell may have printed a greeting.
@@ -78,24 +82,4 @@ export async function writeBySsh(
       what: `${path} was written with mode ${mode}, so other users may be able to read it`,
     };
   return { end: 'written' };
-}
-
-interface Run {
-  readonly code: number | null;
-  readonly stdout: string;
-  readonly spawnError: string | null;
-}
-
-function run(program: string, args: readonly string[], input: string): Promise<Run> {
-  return new Promise((resolve) => {
-    const child = spawn(program, args, { stdio: ['pipe', 'pipe', 'inherit'] });
-    let stdout = '';
-    child.stdout.setEncoding('utf8').on('data', (chunk: string) => {
-      stdout = (stdout + chunk).slice(-1000);
-    });
-    child.once('error', ({ message }) => resolve({ code: null, stdout, spawnError: message }));
-    child.once('close', (code) => resolve({ code, stdout, spawnError: null }));
-    child.stdin.on('error', () => {}); // the exit code reports a failure to read the input
-    child.stdin.end(input);
-  });
 }

@@ -16,45 +16,40 @@ import {
 import type { LogbookEntry } from '../../monitor/view/logbook.ts';
 import { EXIT, ExitError } from '../cli/errors.ts';
 import { say } from '../cli/say.ts';
+import type { SwarmOptions } from '../cli/shared-options.ts';
 import { findTarget } from '../operate/targets.ts';
 import { lineOf, localTime, newEntries, onInterruption } from './lines.ts';
 
-interface LogsCommand {
-  readonly config: string;
-  readonly set: readonly string[];
+interface LogsCommand extends SwarmOptions {
+  readonly id: string;
   /** On this computer's wall clock. */
   readonly fromMs: number;
   readonly timeoutMs: number;
   readonly output?: boolean | undefined;
   readonly ssh?: string | undefined;
   readonly follow?: boolean | undefined;
-  readonly json?: boolean | undefined;
 }
 
 const FOLLOW_MS = 1000;
 /** Successive ranges overlap, because an entry can change after its time, as with a late reply. */
 const OVERLAP_MS = 180_000;
 
-export async function run(typed: string, command: LogsCommand): Promise<void> {
+export async function run(command: LogsCommand): Promise<void> {
   const zones = loadZones(command.config, { set: command.set });
-  const { id, label } = findTarget(zones, typed, command);
+  const { id, label } = findTarget(zones, command.id, command);
   if (command.output) {
     await using printer = new (await import('./output.ts')).OutputPrinter(zones, id, command);
     return await printer.run();
   }
-  const monitor = openLogbookConnection(zones, command);
-  try {
-    const reply = await monitor.ask(id, Date.now() - command.fromMs);
-    if (typeof reply === 'string') throw new ExitError(reply, EXIT.unreachable);
-    const { entries, truncated } = reply;
-    if (truncated) say(`only the newest ${entries.length} entries are shown`);
-    if (entries.length === 0 && !command.json)
-      say(`nothing was recorded for ${label} since ${localTime(command.fromMs)}`);
-    print(id, reply, null, command);
-    if (command.follow) await follow(monitor, id, entries, command);
-  } finally {
-    await monitor.close();
-  }
+  await using monitor = openLogbookConnection(zones, command);
+  const reply = await monitor.ask(id, Date.now() - command.fromMs);
+  if (typeof reply === 'string') throw new ExitError(reply, EXIT.unreachable);
+  const { entries, truncated } = reply;
+  if (truncated) say(`only the newest ${entries.length} entries are shown`);
+  if (entries.length === 0 && !command.json)
+    say(`nothing was recorded for ${label} since ${localTime(command.fromMs)}`);
+  print(id, reply, null, command);
+  if (command.follow) await follow(monitor, id, entries, command);
 }
 
 /** Runs until the process is stopped, and catches up after an outage. */
@@ -97,10 +92,9 @@ function print(
   process.stdout.write(lines.map((line) => `${line}\n`).join(''));
 }
 
-interface LogbookConnection {
+interface LogbookConnection extends AsyncDisposable {
   /** Resolves with the reply, or with the reason why there is none. */
   ask(member: string, lengthMs: number): Promise<LogbookReply | string>;
-  close(): Promise<void>;
 }
 
 /** Also the time in which the replies of several monitors are compared. */
@@ -156,7 +150,7 @@ function openLogbookConnection(
         `no monitor replied. The logbook needs a running monitor without --history none; to start one, run: roost monitor${onFile(config)}`
       );
     },
-    close: () => link.close(),
+    [Symbol.asyncDispose]: () => link.close(),
   };
 }
 

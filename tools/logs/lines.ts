@@ -2,6 +2,7 @@
 
 import type { LogbookEntry } from '../../monitor/view/logbook.ts';
 import { plainLine } from '../../src/common/plain-text.ts';
+import { onStopSignal } from '../cli/errors.ts';
 import { localZone } from './time-zone.ts';
 
 const MARKS: Readonly<Record<LogbookEntry['severity'], string>> = {
@@ -43,7 +44,7 @@ export function localTime(atMs: number): string {
 
 /** Following has no other end, so being stopped is a success. */
 export function onInterruption(stop: () => void): void {
-  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, stop);
+  onStopSignal(stop);
   // The reader of a pipe, such as head, has exited.
   process.stdout.on('error', stop);
 }

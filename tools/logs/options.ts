@@ -2,7 +2,7 @@
 
 import { type Command, Option } from 'commander';
 import { duration } from '../cli/arguments.ts';
-import { addSwarmOptions } from '../cli/shared-options.ts';
+import { addSwarmOptions, lazily } from '../cli/shared-options.ts';
 import { parseSince } from './since.ts';
 
 const DAY_MS = 86_400_000;
@@ -37,12 +37,7 @@ export function addLogsCommand(program: Command): void {
     .option('--patience <time>', 'timeout for the reply (default: 5s)', duration('10s or 1min'))
     .option('--json', 'print the logbook as JSON; with --follow, one line for each update')
     .addHelpText('after', HELP)
-    .action(
-      async (
-        id,
-        { since: fromMs = Date.now() - DAY_MS, patience: timeoutMs = PATIENCE_MS, ...options },
-      ) => {
-        await (await import('./action.ts')).run(id, { set: [], ...options, fromMs, timeoutMs });
-      },
-    );
+    .setOptionValueWithSource('since', Date.now() - DAY_MS, 'default')
+    .setOptionValueWithSource('patience', PATIENCE_MS, 'default')
+    .action(lazily(() => import('./action.ts'), { since: 'fromMs', patience: 'timeoutMs' }));
 }

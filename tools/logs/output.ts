@@ -12,8 +12,7 @@ import { say } from '../cli/say.ts';
 import type { BoardShell } from '../shell/board-shell.ts';
 import { FlashError } from '../shell/flash-error.ts';
 import { readJournal } from '../shell/journal.ts';
-import { openLocalShell } from '../shell/local-shell.ts';
-import { openShell } from '../shell/open-shell.ts';
+import { openLocalShell, openShell } from '../shell/open-shell.ts';
 import { type AddressOptions, knownAddress } from '../shell/ssh/known-address.ts';
 import { localTime, onInterruption } from './lines.ts';
 

@@ -16,10 +16,10 @@ import { plainLine } from '../../src/common/plain-text.ts';
 import { isJoint, listedRobots, memberOf, padOf, robotAt } from '../../src/protocol/index.ts';
 import type { MemberOrder } from '../../src/roles/index.ts';
 import { confirmation } from '../cli/confirm.ts';
-import { EXIT, ExitError } from '../cli/errors.ts';
+import { EXIT, ExitError, usageError } from '../cli/errors.ts';
 import type { Answers } from '../cli/questions.ts';
-import { say } from '../cli/say.ts';
-import { withInvokedCommand } from '../cli/shell.ts';
+import { printJson, say, warn, withInvokedCommand } from '../cli/say.ts';
+import type { SwarmOptions } from '../cli/shared-options.ts';
 import { openZoneConnection } from '../client/zone-connection.ts';
 import { addToFile } from '../members/add-to-file.ts';
 import { changeMembers } from '../members/ask-leader.ts';
@@ -28,9 +28,7 @@ import { nextSteps, nextStepsText } from '../members/next-steps.ts';
 
 type How = Exclude<MemberOrder['how'], 'probe' | 'join'>;
 
-interface ChangeMemberCommand extends Answers {
-  readonly config: string;
-  readonly set: readonly string[];
+interface ChangeMemberCommand extends Answers, SwarmOptions {
   readonly how: How;
   readonly id: string;
   readonly rank?: number | undefined;
@@ -39,39 +37,35 @@ interface ChangeMemberCommand extends Answers {
   readonly board?: string | undefined;
   readonly address?: string | undefined;
   /** Timeout in milliseconds. */
-  readonly patience: number;
-  readonly json?: boolean | undefined;
+  readonly patience?: number;
 }
 
 type RelearnCommand = Omit<ChangeMemberCommand, 'how'> & { readonly how: 'relearn' };
+
+const PATIENCE_MS = 30_000;
 
 export async function run(command: ChangeMemberCommand | RelearnCommand): Promise<void> {
   const { config: path, set, how, id, rank, pad, like, board, address } = command;
   const hasSettings = [like, board, address].some((value) => value !== undefined);
   if (how !== 'add' && (pad || hasSettings))
-    throw new ExitError(
-      '--pad, --like, --board and --address apply only to roost member add',
-      EXIT.usage,
-    );
-  if (pad && rank !== undefined)
-    throw new ExitError('pads do not have a rank; omit the rank', EXIT.usage);
+    throw usageError('--pad, --like, --board and --address apply only to roost member add');
+  if (pad && rank !== undefined) throw usageError('pads do not have a rank; omit the rank');
   if (command.how === 'relearn') return relearn(command);
   if (how !== 'add') return changeRoster({ ...command, id: resolveMemberId(path, id, set) });
   const listed = zoneListing(path, set, id);
   if (listed === null) return addNewcomer(command);
   if (hasSettings)
-    throw new ExitError(
+    throw usageError(
       `${id} is already in ${path}: edit its line there, and omit --like, --board and --address`,
-      EXIT.usage,
     );
   if (pad) return repeatPadSteps(listed, command);
   return changeRoster(command);
 }
 
 async function relearn({ id, rank, config, set, json, patience }: RelearnCommand): Promise<void> {
-  if (rank !== undefined) throw new ExitError('relearn takes no rank; omit it', EXIT.usage);
+  if (rank !== undefined) throw usageError('relearn takes no rank; omit it');
   const operate = await import('../operate/action.ts');
-  await operate.run(id, { verb: 'relearn', config, set, json, timeoutMs: patience });
+  await operate.run(id, { verb: 'relearn', config, set, json, timeoutMs: patience ?? PATIENCE_MS });
 }
 
 /** The zone that lists `id`, or null if the id is new. */
@@ -150,13 +144,9 @@ function repeatPadSteps(
     );
 }
 
-function printJson(document: object): void {
-  process.stdout.write(`${JSON.stringify(document)}\n`);
-}
-
 /** Asks the running swarm's leader for the change. */
 async function changeRoster(command: ChangeMemberCommand): Promise<void> {
-  const { config: path, set, id, patience: timeoutMs, json } = command;
+  const { config: path, set, id, patience: timeoutMs = PATIENCE_MS, json } = command;
   const config = await loadRunningSwarm(path, { set, member: id }, say);
   const order = orderOf(config, command);
   const conversation = openZoneConnection(config, say);
@@ -185,8 +175,8 @@ async function changeRoster(command: ChangeMemberCommand): Promise<void> {
 /** A hub with a new card knows of the removal only through its swarm file. */
 function warnOfKeptLine({ roster, file }: SwarmConfig, id: string): void {
   if (roster.pads.some(isJoint) && listedRobots(roster).some((robot) => robot.id === id))
-    say(
-      `warning: before the hub gets a new SD card, delete the line of ${id} in ${shownPath(file)}; otherwise the hub could admit ${id} while it does not hear the other robots`,
+    warn(
+      `before the hub gets a new SD card, delete the line of ${id} in ${shownPath(file)}; otherwise the hub could admit ${id} while it does not hear the other robots`,
     );
 }
 
@@ -210,10 +200,7 @@ function orderOf(config: SwarmConfig, { how, id, rank }: ChangeMemberCommand): M
   if (how === 'remove' || how === 'replace') return { how, id };
   if (how === 'rank') {
     if (rank !== undefined) return { how, id, rank };
-    throw new ExitError(
-      `a rank is required, for example: ${commandFor('member rank', id)} 9`,
-      EXIT.usage,
-    );
+    throw usageError(`a rank is required, for example: ${commandFor('member rank', id)} 9`);
   }
   const index = findMember(config, id, 'robot');
   return { how, id, place: index, rank: rank ?? robotAt(config.roster, index)!.rank };

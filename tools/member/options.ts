@@ -2,10 +2,9 @@
 
 import { Argument, type Command, Option } from 'commander';
 import { duration, wholeNumber } from '../cli/arguments.ts';
-import { addRepairOptions, addSwarmOptions } from '../cli/shared-options.ts';
+import { addRepairOptions, addSwarmOptions, lazily } from '../cli/shared-options.ts';
 
 const OPERATIONS = ['add', 'remove', 'replace', 'rank', 'relearn'] as const;
-const DEFAULT_TIMEOUT_MS = 30_000;
 const MAX_RANK = 2 ** 32 - 1;
 
 const HELP = `
@@ -50,8 +49,5 @@ export function addMemberCommand(program: Command): void {
     )
     .option('--json', 'print the result as JSON')
     .addHelpText('after', HELP)
-    .action(async (how, id, rank, { patience: timeoutMs = DEFAULT_TIMEOUT_MS, ...options }) => {
-      const { run } = await import('./action.ts');
-      await run({ set: [], ...options, how, id, rank, patience: timeoutMs });
-    });
+    .action(lazily(() => import('./action.ts')));
 }

@@ -37,8 +37,8 @@ import {
   memberIds,
   NAME_PATTERN,
 } from '../../src/protocol/index.ts';
-import { appendEntry, appendPair, flowText } from '../swarm-file/append-entry.ts';
-import { BOM, loadEdited, parsed, readEditable, write } from '../swarm-file/edit-file.ts';
+import { Editor } from '../swarm-file/editor.ts';
+import { flowText } from '../swarm-file/yaml-text.ts';
 
 interface AddressRequest {
   /** The swarm file as the user named it. */
@@ -82,6 +82,8 @@ export interface AddedMember {
 
 type MemberSettings = Record<string, unknown>;
 
+const NOT_EDITABLE = 'uses a YAML anchor, alias or merge key, so it cannot be edited safely';
+
 /** `set` only selects the zone. Throws ConfigError and leaves the file unchanged on any problem. */
 export function addToFile(path: string, set: readonly string[], newcomer: Newcomer): AddedMember {
   const { id, role } = newcomer;
@@ -103,11 +105,18 @@ export function addToFile(path: string, set: readonly string[], newcomer: Newcom
   const address = isDerived
     ? null
     : newAddress({ path, zones: all, zone: before, link, id, hasProcess, given });
-  const listed = editedText(path, listPath(path, before, key, all.length), entry);
-  const text = address === null ? listed : withAddress(path, listed, before, id, address);
-  const after = loadEdited(path, before, text, id).find(({ zone }) => zone === before.zone)!;
+  const list = listPath(path, before, key, all.length);
+  const editor = new Editor(path);
+  if (!editor.append(list, entry))
+    throw configError(
+      path,
+      `${list.join('.')} ${NOT_EDITABLE}`,
+      `replace it with a plain list and repeat this command, or append this entry manually: ${shown(entry)}`,
+    );
+  if (address !== null) addAddress(editor, before, id, address);
+  const after = editor.validate(before, id).find(({ zone }) => zone === before.zone)!;
   requireOwnPlug(path, after, id);
-  write(path, text);
+  editor.save();
   const like = String(sibling.id);
   const warnings = [
     ...(warning === null ? [] : [warning]),
@@ -250,43 +259,16 @@ function listPath(path: string, { zone }: SwarmConfig, key: string, zones: numbe
   );
 }
 
-function editedText(path: string, list: readonly string[], entry: MemberSettings): string {
-  const { mark, text } = readEditable(path);
-  const edited = appendEntry(text, list, entry);
-  const expected = readSource(path).value;
-  (valueAt(expected, list) as unknown[]).push(entry);
-  // An anchor on the list would carry the new entry to other places as well.
-  if (edited !== null && isDeepStrictEqual(parsed(edited, path), expected)) return mark + edited;
-  throw configError(
-    path,
-    `${list.join('.')} uses a YAML anchor, alias or merge key, so it cannot be edited safely`,
-    `replace it with a plain list and repeat this command, or append this entry manually: ${shown(entry)}`,
-  );
-}
-
-function withAddress(
-  path: string,
-  text: string,
-  before: SwarmConfig,
-  id: string,
-  address: string,
-): string {
-  const mark = text.startsWith(BOM) ? BOM : '';
-  const body = text.slice(mark.length);
-  const expected = parsed(body, path);
-  const at = [['zones', before.zone], []].flatMap((root) =>
-    linksIn(valueAt(expected, root)).flatMap((link) =>
-      link.transport.unicast ? [[...root, ...link.path]] : [],
+function addAddress(editor: Editor, before: SwarmConfig, id: string, address: string): void {
+  const [at] = [['zones', before.zone], []].flatMap((root) =>
+    linksIn(editor.get(root)).flatMap((link) =>
+      link.transport.unicast ? [[...root, ...link.path, id]] : [],
     ),
-  )[0];
-  const edited = at === undefined ? null : appendPair(body, at, id, address);
-  if (edited !== null) {
-    Object.assign(valueAt(expected, at!) as MemberSettings, { [id]: address });
-    if (isDeepStrictEqual(parsed(edited, path), expected)) return mark + edited;
-  }
+  );
+  if (at !== undefined && editor.set(at, address)) return;
   throw configError(
-    path,
-    `radio.${unicastTransport(before)!.name} uses a YAML anchor, alias or merge key, so it cannot be edited safely`,
+    editor.path,
+    `radio.${unicastTransport(before)!.name} ${NOT_EDITABLE}`,
     'list the addresses explicitly, then repeat this command',
   );
 }

@@ -9,7 +9,7 @@ import { IN_MEMORY } from '../../monitor/history/open.ts';
 import { openTargets } from '../../monitor/host/notify-targets.ts';
 import { defaultHistory, openMonitor } from '../../monitor/host/open-monitor.ts';
 import { mainBroker, usesHub } from '../broker/hub-settings.ts';
-import { EXIT, ExitError } from '../cli/errors.ts';
+import { EXIT, onStopSignal, usageError } from '../cli/errors.ts';
 import { startBridge } from '../hub/bridge/relay.ts';
 import { fingerprintOf } from '../hub/monitor-files.ts';
 import { withReportedNumbers } from '../members/ask-swarm.ts';
@@ -51,8 +51,7 @@ export async function run(command: MonitorCommand): Promise<void> {
   const notifyTargets = openTargets(zones, extraTargets);
   if (command.notifyTest) return sendTest(zones[0]!, notifyTargets);
   const ended = Promise.withResolvers<void>();
-  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
-    process.on(signal, () => ended.resolve());
+  onStopSignal(() => ended.resolve());
   // The parent process has exited.
   process.on('disconnect', () => ended.resolve());
   const config = zones[0]!;
@@ -105,10 +104,7 @@ function parsePageUrl(text: string): URL {
   const url = URL.parse(text);
   if (url?.protocol === 'http:' || url?.protocol === 'https:')
     return new URL(url.origin + url.pathname);
-  throw new ExitError(
-    '--url must be the address of the page, such as https://roost.example.org/',
-    EXIT.usage,
-  );
+  throw usageError('--url must be the address of the page, such as https://roost.example.org/');
 }
 
 /** No other site can control these names, so they are safe from DNS rebinding. */
@@ -130,7 +126,7 @@ export function brokerState({
 /** The path of the history file, or null for `none`. */
 function historyOf(asked: string | undefined, usual: string): string | null {
   if (asked === IN_MEMORY || asked === '') {
-    throw new ExitError('--history must be a file path or none', EXIT.usage);
+    throw usageError('--history must be a file path or none');
   }
   return asked === 'none' ? null : (asked ?? usual);
 }

@@ -20,7 +20,7 @@ import { writeAtomically } from '../../firmware/store/index.ts';
 import { ownAddresses } from '../../monitor/host/page-url.ts';
 import type { TlsIdentity } from '../../monitor/web/https.ts';
 import { errorMessage } from '../../src/common/format.ts';
-import { EXIT, ExitError } from '../cli/errors.ts';
+import { EXIT, ExitError, usageError } from '../cli/errors.ts';
 import { CERTIFICATE_FILE } from '../hub/monitor-files.ts';
 
 interface Wanted {
@@ -65,7 +65,7 @@ export async function openCertificate(
 
 function readOwners(certFile: string | undefined, keyFile: string | undefined): TlsIdentity {
   if (certFile === undefined || keyFile === undefined)
-    throw new ExitError('specify both --tls-cert and --tls-key', EXIT.usage);
+    throw usageError('specify both --tls-cert and --tls-key');
   try {
     return readPair(certFile, keyFile);
   } catch (error) {

@@ -12,7 +12,7 @@ import { DELAY_MS } from '../../monitor/notify/dead-mans-switch.ts';
 import { createNotification, type Notification } from '../../monitor/notify/notification.ts';
 import type { NtfyTopic } from '../../monitor/notify/ntfy.ts';
 import { plural } from '../../src/common/format.ts';
-import { EXIT, ExitError } from '../cli/errors.ts';
+import { EXIT, ExitError, usageError } from '../cli/errors.ts';
 import { say } from '../cli/say.ts';
 
 /** Validates here and not in the option parser, which would print a URL that it refuses. */
@@ -22,15 +22,13 @@ export function targetsOfOptions(
   formats: readonly string[] = [],
 ): NotifyTarget[] {
   if (formats.length > Math.min(urls.length, 1) && formats.length !== urls.length)
-    throw new ExitError(
+    throw usageError(
       'specify --notify-format once for all --notify URLs, or once for each; for a target in the swarm file, set its format there',
-      EXIT.usage,
     );
   const webhooks = urls.map((url, index) => webhookOf(url, formats[index] ?? formats[0] ?? 'json'));
   if (commands.some((command) => /^\s*(?:$|https?:\/\/)/i.test(command)))
-    throw new ExitError(
+    throw usageError(
       '--notify-command requires a shell command, such as ./on-alarm.sh; for a URL, use --notify',
-      EXIT.usage,
     );
   return [...webhooks, ...commands.map((command) => ({ command, folder: process.cwd() }))];
 }
@@ -38,12 +36,11 @@ export function targetsOfOptions(
 function webhookOf(url: string, formatName: string): NotifyTarget {
   const format = NOTIFY_FORMATS.find((name) => name === formatName);
   if (format === undefined)
-    throw new ExitError(
+    throw usageError(
       `--notify-format must be one of ${NOTIFY_FORMATS.join(', ')}; for Mattermost, use slack`,
-      EXIT.usage,
     );
   const parsed = parseWebhookUrl(url, format);
-  if (typeof parsed === 'string') throw new ExitError(`--notify: ${parsed}`, EXIT.usage);
+  if (typeof parsed === 'string') throw usageError(`--notify: ${parsed}`);
   return { url, format };
 }
 
@@ -53,9 +50,8 @@ export async function sendTest(
   targets: readonly OpenedTarget[],
 ): Promise<void> {
   if (targets.length === 0)
-    throw new ExitError(
+    throw usageError(
       'there is no target to test; add --notify URL or --notify-command COMMAND, or set notify in the swarm file',
-      EXIT.usage,
     );
   const notification = createNotification({
     id: randomUUID(),

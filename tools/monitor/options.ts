@@ -73,6 +73,6 @@ export function addMonitorCommand(program: Command): void {
       const { setFlagsFromString } = await import('node:v8');
       for (const flag of SMALL_HEAP) setFlagsFromString(flag);
       const { run } = await import('./action.ts');
-      await run({ set: [], name: [], notify: [], notifyCommand: [], logLevel, keepMs, ...options });
+      await run({ name: [], notify: [], notifyCommand: [], logLevel, keepMs, ...options });
     });
 }

@@ -7,11 +7,11 @@ import { type SwarmWatch, watchSwarm } from '../../monitor/host/watch-swarm.ts';
 import { acknowledge } from '../../monitor/server/acknowledge.ts';
 import type { SwarmView } from '../../monitor/view/view.ts';
 import { withAdvice } from '../cli/advice.ts';
-import { EXIT, ExitError } from '../cli/errors.ts';
+import { usageError } from '../cli/errors.ts';
 import { pollUntil, REAL_TIME } from '../cli/polling.ts';
 import { say } from '../cli/say.ts';
+import { requesterName } from '../client/connection.ts';
 import { printReply } from './action.ts';
-import { requesterName } from './connection.ts';
 import { type OperatorCommand, type Reply, whyNotReady } from './deliver.ts';
 import { findTarget } from './targets.ts';
 
@@ -30,9 +30,8 @@ export async function run(typed: string, command: Omit<OperatorCommand, 'verb'>)
   const target = findTarget(zones, typed, command);
   const { id, kind } = target;
   if (kind === 'bare pad')
-    throw new ExitError(
+    throw usageError(
       `${id} has no controller that could be offline (guard: robots); specify the robot instead`,
-      EXIT.usage,
     );
   const seen: Seen = {};
   const watch = watchSwarm(zones, VERB, {

@@ -7,8 +7,8 @@ import { formatList } from '../../monitor/view/format.ts';
 import { resumeVerbOf } from '../../monitor/view/members.ts';
 import { ORDERS } from '../../src/roles/index.ts';
 import { EXIT, ExitError } from '../cli/errors.ts';
-import { say } from '../cli/say.ts';
-import { openCommandConnection } from './connection.ts';
+import { printJson, warn } from '../cli/say.ts';
+import { openCommandConnection } from '../client/connection.ts';
 import { deliver, EXIT_CODES, type OperatorCommand, type Reply, whyNotReady } from './deliver.ts';
 import { findMovedRobot, findTarget, type Target, targetsOf } from './targets.ts';
 
@@ -22,19 +22,15 @@ export async function run(typed: string, command: OperatorCommand): Promise<void
     throw new ExitError(mismatchMessage(target, command), EXIT.usage);
   const moved = findMovedRobot(zones, target, command);
   const timeoutMs = command.timeoutMs ?? defaultReplyTimeout(zones);
-  const swarm = openCommandConnection(zones, verb, {
+  await using swarm = openCommandConnection(zones, verb, {
     replyWithinMs: timeoutMs,
     members: involvedMembers(zones, target),
   });
-  try {
-    const failure = await whyNotReady(swarm);
-    const sent = verb === 'resume' ? resumeVerbOf(swarm.view().robots[target.id]) : verb;
-    const reply =
-      failure ?? (await deliver(swarm, target, { ...command, verb: sent, moved, timeoutMs }));
-    printReply(target, reply, { ...command, accepted });
-  } finally {
-    await swarm.close();
-  }
+  const failure = await whyNotReady(swarm);
+  const sent = verb === 'resume' ? resumeVerbOf(swarm.view().robots[target.id]) : verb;
+  const reply =
+    failure ?? (await deliver(swarm, target, { ...command, verb: sent, moved, timeoutMs }));
+  printReply(target, reply, { ...command, accepted });
 }
 
 interface Output extends Pick<OperatorCommand, 'json'> {
@@ -60,14 +56,14 @@ export function printReply(
     warning,
     moved,
   };
-  if (json) process.stdout.write(`${JSON.stringify(document)}\n`);
+  if (json) printJson(document);
   if (error !== null) {
     const message = outcome === 'refused' ? `${verb} ${id} was refused: ${error}` : error;
     throw new ExitError(message, EXIT_CODES[outcome]);
   }
   const result = moved ? `no longer waits for ${formatList(moved)}` : accepted;
   if (!json) process.stdout.write(`${label} ${warning ? 'has accepted the command' : result}\n`);
-  if (warning) say(`warning: ${warning}`);
+  if (warning) warn(warning);
 }
 
 /** The member, the gateways, and the members of its zones, which may lead or be in its way. */

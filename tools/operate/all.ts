@@ -8,8 +8,8 @@ import { isRemoved, memberOf } from '../../monitor/view/members.ts';
 import type { SwarmView } from '../../monitor/view/view.ts';
 import { disabledText, type OperatorVerb, PAD_ORDERS } from '../../src/roles/index.ts';
 import { ExitError } from '../cli/errors.ts';
-import { say } from '../cli/say.ts';
-import { type CommandConnection, openCommandConnection } from './connection.ts';
+import { printJson, say, warn } from '../cli/say.ts';
+import { type CommandConnection, openCommandConnection } from '../client/connection.ts';
 import { deliver, EXIT_CODES, type OperatorCommand, type Reply, whyNotReady } from './deliver.ts';
 import { findTarget, type Target, targetsOf } from './targets.ts';
 
@@ -31,42 +31,36 @@ export async function run(without: readonly string[], command: OperatorCommand):
   const zones = loadZones(command.config, { set: command.set });
   const skipped = without.map((typed) => findTarget(zones, typed, command).id);
   const timeoutMs = command.timeoutMs ?? defaultReplyTimeout(zones);
-  const swarm = openCommandConnection(zones, verb, {
+  await using swarm = openCommandConnection(zones, verb, {
     replyWithinMs: timeoutMs,
     ignoresAlarms: false,
   });
-  try {
-    const failure = await whyNotReady(swarm);
-    const before = swarm.view();
-    const recipients = failure ? [] : recipientsByZone(zones, before, skipped);
-    const progress = zones.some(({ telemetry }) => telemetry?.gateway) ? new Progress(verb) : null;
-    const sent = recipients.map((targets, at) =>
-      sendToZone(swarm, zones[at]!, targets, { ...command, timeoutMs }, progress),
-    );
-    const results = (await Promise.all(sent).finally(() => progress?.close())).flat();
-    const { outcome, error } = failure ?? summaryOf(results, command);
-    const members = results.map(({ id, outcome, error, code, warning }) => ({
-      id,
-      outcome,
-      error,
-      code,
-      warning,
-    }));
-    const document = { schemaVersion: 1, verb, ok: outcome === 'ok', outcome, error, members };
-    if (command.json) process.stdout.write(`${JSON.stringify(document)}\n`);
-    else printResults(results, command);
-    const done = results.filter((result) => result.outcome === 'ok');
-    for (const { warning } of done) if (warning) say(`warning: ${warning}`);
-    if (verb !== 'resume' && !command.json) {
-      const unaddressed = recipients
-        .flat()
-        .filter(({ id }) => !results.some((one) => one.id === id));
-      noteEarlierHolds([...done, ...unaddressed], before, command);
-    }
-    if (error !== null) throw new ExitError(error, EXIT_CODES[outcome]);
-  } finally {
-    await swarm.close();
+  const failure = await whyNotReady(swarm);
+  const before = swarm.view();
+  const recipients = failure ? [] : recipientsByZone(zones, before, skipped);
+  const progress = zones.some(({ telemetry }) => telemetry?.gateway) ? new Progress(verb) : null;
+  const sent = recipients.map((targets, at) =>
+    sendToZone(swarm, zones[at]!, targets, { ...command, timeoutMs }, progress),
+  );
+  const results = (await Promise.all(sent).finally(() => progress?.close())).flat();
+  const { outcome, error } = failure ?? summaryOf(results, command);
+  const members = results.map(({ id, outcome, error, code, warning }) => ({
+    id,
+    outcome,
+    error,
+    code,
+    warning,
+  }));
+  const document = { schemaVersion: 1, verb, ok: outcome === 'ok', outcome, error, members };
+  if (command.json) printJson(document);
+  else printResults(results, command);
+  const done = results.filter((result) => result.outcome === 'ok');
+  for (const { warning } of done) if (warning) warn(warning);
+  if (verb !== 'resume' && !command.json) {
+    const unaddressed = recipients.flat().filter(({ id }) => !results.some((one) => one.id === id));
+    noteEarlierHolds([...done, ...unaddressed], before, command);
   }
+  if (error !== null) throw new ExitError(error, EXIT_CODES[outcome]);
 }
 
 /** Corridors stay open, so that robots can leave their pads. A visitor is in one list only. */

@@ -8,18 +8,16 @@ import type { OperatorVerb } from '../../src/roles/index.ts';
 import { adviceText } from '../cli/advice.ts';
 import { EXIT, type ExitCode } from '../cli/errors.ts';
 import { pollUntil } from '../cli/polling.ts';
-import type { CommandConnection } from './connection.ts';
+import type { SwarmOptions } from '../cli/shared-options.ts';
+import type { CommandConnection } from '../client/connection.ts';
 import type { Target } from './targets.ts';
 
-export interface OperatorCommand {
+export interface OperatorCommand extends SwarmOptions {
   readonly verb: OperatorVerb;
-  readonly config: string;
-  readonly set: readonly string[];
   readonly reason?: string | undefined;
   /** For the release of a pad: the robot that the user has moved clear of it. */
   readonly moved?: string | undefined;
   readonly timeoutMs?: number | undefined;
-  readonly json?: boolean | undefined;
 }
 
 /** `unreachable`: the broker or the recipient is offline, or the recipient has never connected. */

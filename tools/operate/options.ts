@@ -35,7 +35,7 @@ export function addOperatorCommands(program: Command): void {
     .argument('<id>', 'ID or name of a robot or pad')
     .addHelpText('after', ACKNOWLEDGE_HELP)
     .action(async (id, { patience: timeoutMs, ...options }) => {
-      await (await import('./acknowledge.ts')).run(id, { set: [], ...options, timeoutMs });
+      await (await import('./acknowledge.ts')).run(id, { ...options, timeoutMs });
     });
 }
 
@@ -65,7 +65,7 @@ function addVerb(program: Command, verb: OperatorVerb): void {
       if (all === (id !== undefined))
         command.error(`error: specify either one ${kinds.join(' or ')}, or --all`);
       if (!all && without.length > 0) command.error('error: --without requires --all');
-      const order = { set: [], ...options, verb, timeoutMs };
+      const order = { ...options, verb, timeoutMs };
       if (all) await (await import('./all.ts')).run(without, order);
       else await (await import('./action.ts')).run(id, order);
     });

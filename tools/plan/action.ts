@@ -21,9 +21,9 @@ import type { Battery } from '../../sim/index.ts';
 import { assumptionsText, fleetPlanText, type PlannedRobot } from '../../sim/plan/index.ts';
 import { MAX_PADS } from '../../src/protocol/index.ts';
 import type { Distance } from '../cli/arguments.ts';
-import { EXIT, ExitError } from '../cli/errors.ts';
-import { say } from '../cli/say.ts';
-import { HOW_TO_DESCRIBE, missingPresetWarnings } from './missing-battery.ts';
+import { usageError } from '../cli/errors.ts';
+import { say, warn } from '../cli/say.ts';
+import { HOW_TO_DESCRIBE, missingPresetWarnings } from './duty-defaults.ts';
 import { type Fleet, fleetOf, type ZonePlan, zonePlanOf } from './zone-plan.ts';
 
 interface PlanCommand {
@@ -89,25 +89,23 @@ export async function run(command: PlanCommand): Promise<void> {
           : []),
       ].join('\n\n');
   process.stdout.write(`${text}\n`);
-  for (const warning of new Set(undescribed.flatMap(missingPresetWarnings)))
-    say(`warning: ${warning}`);
+  for (const warning of new Set(undescribed.flatMap(missingPresetWarnings))) warn(warning);
   for (const { zone, warning } of made)
-    if (warning !== null) say(`warning: ${zone === null ? '' : `zone ${zone}: `}${warning}`);
+    if (warning !== null) warn(`${zone === null ? '' : `zone ${zone}: `}${warning}`);
 }
 
 /** By zone and robot. The reader of scenarios is slow to load, and only a battery needs it. */
 async function batteriesIn(zones: readonly Zone[], option: string | undefined) {
   if (option === undefined && !zones.some(({ config }) => config?.batteries))
     return { batteries: [], logs: null };
-  const { batteryOf, batteryWarnings, fleetBatteries } = await import('./battery.ts');
-  const { plannedLogs } = await import('./logs.ts');
+  const { batteryOf, batteryWarnings, fleetBatteries, plannedLogs } = await import('./battery.ts');
   const batteries = zones.map(({ config, robots: { length } }) =>
     config
       ? fleetBatteries(config, option, length)
       : Array<Battery>(length).fill(batteryOf(option!)),
   );
   const warnings = zones.flatMap(({ config }) => batteryWarnings(config ?? null, option));
-  for (const warning of new Set(warnings)) say(`warning: ${warning}`);
+  for (const warning of new Set(warnings)) warn(warning);
   return { batteries, logs: plannedLogs(batteries.flat()) };
 }
 
@@ -133,10 +131,9 @@ function resized(zone: Zone, robotCount = zone.robots.length, padCount = zone.pa
     if (robot.pads === undefined) return robot;
     if (pads.some(({ index }) => robot.pads!.includes(index)))
       return { ...robot, pads: [...robot.pads, ...added] };
-    throw new ExitError(
+    throw usageError(
       `--pads ${padCount} includes only ${pads.map(({ id }) => id).join(', ')}, which ${robot.id} cannot use: ` +
         'increase --pads, or change the pads setting of this robot in the swarm file',
-      EXIT.usage,
     );
   });
   return { ...zone, robots, pads };
@@ -156,14 +153,12 @@ function zonesOf({ robots, pads, config, set }: PlanCommand): readonly Zone[] {
     ];
   }
   if (!hasFile)
-    throw new ExitError(
+    throw usageError(
       `--${robots === undefined ? 'robots' : 'pads'} is required because there is no ${DEFAULT_FILE} in this directory: ` +
         'specify both counts (for example --robots 12 --pads 2), or a swarm file with -c',
-      EXIT.usage,
     );
   const zones = loadZones(config ?? DEFAULT_FILE, { set }).map(asListed);
-  for (const warning of new Set(zones.flatMap(({ warnings = [] }) => warnings)))
-    say(`warning: ${warning}`);
+  for (const warning of new Set(zones.flatMap(({ warnings = [] }) => warnings))) warn(warning);
   return zones.map((file) => {
     const zone = { ...fleetOf(file), zone: zones.length === 1 ? null : file.zone, config: file };
     return resized(zone, robots, pads);
@@ -176,16 +171,15 @@ function chargingFrom(set: readonly string[]): Zone['charging'] {
   const settings = applySettings(source.value, set);
   const other = settings.find(({ path }) => path[0] !== 'charging');
   if (other !== undefined)
-    throw new ExitError(
+    throw usageError(
       `${other.option}: without a swarm file, plan accepts only charging settings, such as ` +
         '--set charging.chargeTo=80; remove this option, or specify a swarm file with -c',
-      EXIT.usage,
     );
   const checked = checkAgainst(swarmSchema.pick({ charging: true }), source.value);
   const findings = Array.isArray(checked) ? checked : validateCharging(checked);
   if (Array.isArray(checked) || findings.length > 0)
     throw new ConfigError(COMMAND_LINE, locate(findings, source, settings));
   for (const warning of locate(misleadingValues(source, settings), source, settings))
-    say(`warning: ${problemText(warning)}`);
+    warn(problemText(warning));
   return chargingOf(checked.charging);
 }

@@ -14,10 +14,18 @@ import {
   shownPath,
 } from '../../firmware/config/index.ts';
 import { ConfigError } from '../../firmware/index.ts';
-import { parseScenario } from '../../sim/file/index.ts';
+import {
+  forecastsText,
+  logsOf,
+  logText,
+  parseScenario,
+  settingLine,
+  settingOf,
+  settingText,
+} from '../../sim/file/index.ts';
 import { BATTERY_PRESETS, type Battery } from '../../sim/index.ts';
 import { allRobots } from '../../src/protocol/index.ts';
-import { EXIT, ExitError } from '../cli/errors.ts';
+import { usageError } from '../cli/errors.ts';
 
 /** The option has no folder, because its paths are used as typed. */
 type Description = Pick<BatterySetting, 'value' | 'where'> & { readonly folder: string | null };
@@ -168,5 +176,28 @@ function read(layers: readonly Layer[]): Battery {
 
 function refuse({ where, folder }: Description, what: string, hint: string): never {
   const error = configError(where, what, hint);
-  throw folder === null ? new ExitError(error.message, EXIT.usage) : error;
+  throw folder === null ? usageError(error.message) : error;
+}
+
+/** What `roost plan` and `roost check` print about the logs that batteries were read from. */
+
+type Batteries = readonly (Battery | undefined)[];
+
+/** `before` and `after` are the paragraphs around the verdict. Null without a log. */
+export function plannedLogs(batteries: Batteries) {
+  const logs = logsOf(batteries);
+  if (logs.length === 0) return null;
+  return {
+    before: logs.map((log) => logText(log)),
+    after: [forecastsText(logs), ...logs.map(settingText)],
+    json: logs.map((log) => ({
+      ...log.summary,
+      setting: settingOf(log),
+      settingLine: settingLine(log),
+    })),
+  };
+}
+
+export function checkedLogs(batteries: Batteries): string[] {
+  return logsOf(batteries).map((log) => logText(log, 'battery: { log: FILE, SETTING: VALUE }'));
 }

@@ -6,12 +6,10 @@ import {
   type SwarmConfig,
   shownPath,
 } from '../../firmware/config/index.ts';
-import { ConfigError } from '../../firmware/index.ts';
+import { ConfigError, onFile } from '../../firmware/index.ts';
 import type { Battery } from '../../sim/index.ts';
 import { allRobots } from '../../src/protocol/index.ts';
-import { onFile } from '../cli/shell.ts';
-import { DUTY_DEFAULTS, HOUR_MS } from './duty-defaults.ts';
-import { HOW_TO_DESCRIBE, missingPresetWarnings } from './missing-battery.ts';
+import { DUTY_DEFAULTS, HOUR_MS, HOW_TO_DESCRIBE, missingPresetWarnings } from './duty-defaults.ts';
 
 /** Larger logs would make `check` slow. */
 const MAX_LOG_BYTES = 2 ** 20;
@@ -36,14 +34,13 @@ export async function capacityWarnings(
       )),
     ];
   }
-  const { batteryWarnings, fleetBatteries, logBytes } = await import('./battery.ts');
+  const { batteryWarnings, checkedLogs, fleetBatteries, logBytes } = await import('./battery.ts');
   try {
     if (logBytes(config) > MAX_LOG_BYTES)
       return [
         `the number of pads was not checked, because the battery logs exceed 1 MB or are not regular files; run ${planCommand(config)}`,
       ];
     const batteries = fleetBatteries(config, undefined, robots.length);
-    const { checkedLogs } = await import('./logs.ts');
     for (const text of checkedLogs(batteries)) onLog?.(text);
     return [...batteryWarnings(config, undefined), ...(await shortages(config, batteries))];
   } catch (error) {

@@ -1,5 +1,6 @@
 /** The defaults and the help of the options that `roost plan` and `roost sim` share. */
 
+import type { SwarmConfig } from '../../firmware/config/index.ts';
 import type { Battery } from '../../sim/index.ts';
 
 export const HOUR_MS = 3_600_000;
@@ -25,4 +26,19 @@ export function timesOf(
     workMs: work ?? battery?.workMs ?? DUTY_DEFAULTS.batteryMs,
     chargeMs: charge ?? battery?.chargeMs ?? DUTY_DEFAULTS.chargeMs,
   };
+}
+
+export const HOW_TO_DESCRIBE =
+  'add a line such as battery: turtlebot4, battery: log.csv or battery: work=4h,charge=1h';
+
+const TURTLEBOT_EMPTY_AT = 12;
+
+/** Recognizes the file that `init --board turtlebot4` wrote before the setting existed. */
+export function missingPresetWarnings({ batteries, boards, charging }: SwarmConfig): string[] {
+  const usesRos = [...boards.values()].some(({ kind }) => kind === 'ros2');
+  if (batteries || !usesRos || charging.emptyAt !== TURTLEBOT_EMPTY_AT) return [];
+  return [
+    'the swarm file does not describe the battery, and the default one lasts much longer than that of a TurtleBot 4; ' +
+      'for that robot, add the line battery: turtlebot4',
+  ];
 }

@@ -2,7 +2,8 @@
 
 import { type Command, Option } from 'commander';
 import { MAX_PADS, MAX_ROBOTS } from '../../src/protocol/index.ts';
-import { collect, distance, duration, wholeNumber } from '../cli/arguments.ts';
+import { distance, duration, wholeNumber } from '../cli/arguments.ts';
+import { addSetOption } from '../cli/shared-options.ts';
 import { BATTERY_HELP, DUTY_DEFAULTS } from './duty-defaults.ts';
 
 const HELP = `
@@ -15,7 +16,7 @@ Examples:
   roost plan -c swarm.yaml --battery log.csv`;
 
 export function addPlanCommand(program: Command): void {
-  program
+  const command = program
     .command('plan')
     .description('estimate how many pads you need')
     .option('--robots <number>', 'number of robots', wholeNumber(1, MAX_ROBOTS))
@@ -40,14 +41,14 @@ export function addPlanCommand(program: Command): void {
         .conflicts('drive'),
     )
     .option('--battery <list>', BATTERY_HELP)
-    .option('-c, --config <file>', 'path to the swarm file (default: swarm.yaml, if needed)')
-    .option('--set <path=value>', 'override a setting (repeatable)', collect)
+    .option('-c, --config <file>', 'path to the swarm file (default: swarm.yaml, if needed)');
+  addSetOption(command)
     .option('--json', 'print the result as JSON')
     .addHelpText('after', HELP)
-    .action(async (options, command: Command) => {
+    .action(async (options) => {
       const given = (name: string) =>
         command.getOptionValueSource(name) === 'default' ? undefined : options[name];
       const times = { work: given('work'), charge: given('charge') };
-      await (await import('./action.ts')).run({ set: [], ...options, ...times });
+      await (await import('./action.ts')).run({ ...options, ...times });
     });
 }

@@ -1,6 +1,7 @@
 /** Arguments, options and help of `roost replay`. */
 
 import type { Command } from 'commander';
+import { lazily } from '../cli/shared-options.ts';
 
 export function addReplayCommand(program: Command): void {
   program
@@ -9,7 +10,5 @@ export function addReplayCommand(program: Command): void {
     .argument('<trace>', 'trace file recorded with --trace-frames')
     .option('--member <id>', 'replay only this member')
     .option('--json', 'print the result as JSON')
-    .action(async (trace, options) => {
-      await (await import('./action.ts')).run({ trace, ...options });
-    });
+    .action(lazily(() => import('./action.ts')));
 }

@@ -1,14 +1,9 @@
 /** Arguments, options and help of `roost robot` and `roost pad`, which share one action. */
 
 import { Argument, type Command, Option } from 'commander';
-import { LOG_LEVELS, type LogLevel } from '../../firmware/index.ts';
+import { LOG_LEVELS } from '../../firmware/index.ts';
 import { listenAddress } from '../cli/arguments.ts';
-import { addSwarmOptions } from '../cli/shared-options.ts';
-import type { MemberCommand } from './runner.ts';
-
-type RoleOptions = Pick<MemberCommand, 'config' | 'trace' | 'traceFrames' | 'metrics'> & {
-  readonly log: LogLevel;
-};
+import { addSwarmOptions, lazily } from '../cli/shared-options.ts';
 
 export function addRobotCommand(program: Command): void {
   // Identical robots are started without an id.
@@ -40,16 +35,6 @@ function addRoleCommand(
     .option('--trace-frames', 'include radio frames in the trace (required by roost replay)')
     .option('--metrics <port>', 'serve Prometheus metrics on PORT or HOST:PORT', listenAddress)
     .addOption(new Option('--log <level>', 'log level').choices(LOG_LEVELS).default('info'))
-    .action(async function (this: Command) {
-      const [id, pads] = this.processedArgs;
-      const { log: logLevel, ...options } = this.opts<RoleOptions>();
-      await (await import('./action.ts')).run({
-        role,
-        id,
-        pads,
-        logLevel,
-        set: [],
-        ...options,
-      });
-    });
+    .setOptionValue('role', role)
+    .action(lazily(() => import('./action.ts'), { others: 'pads', log: 'logLevel' }));
 }

@@ -12,7 +12,7 @@ import {
 } from '../../firmware/member/index.ts';
 import type { ListenAddress } from '../../firmware/telemetry/index.ts';
 import { memberId } from '../../src/protocol/index.ts';
-import { EXIT } from '../cli/errors.ts';
+import { EXIT, onStopSignal } from '../cli/errors.ts';
 
 export interface MemberCommand {
   readonly role: 'robot' | 'pad';
@@ -45,8 +45,7 @@ export class MemberRunner {
   constructor(command: MemberCommand, startZone: string) {
     this.command = command;
     this.startZone = startZone;
-    for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP'] as const)
-      process.on(signal, () => this.stop(signal));
+    onStopSignal((signal) => this.stop(signal));
     // A child process stops when its parent exits, even if that happened before this line.
     const onOrphaned = (): void => this.stop('the parent process ended');
     process.on('disconnect', onOrphaned);

@@ -1,6 +1,6 @@
 /** Validates `--trace` and `--trace-frames` for the commands that take both. */
 
-import { EXIT, ExitError } from '../cli/errors.ts';
+import { usageError } from '../cli/errors.ts';
 
 /** `--trace-frames` without `--trace` is a usage error. */
 export function validateTraceOptions(options: {
@@ -8,5 +8,5 @@ export function validateTraceOptions(options: {
   readonly traceFrames?: boolean | undefined;
 }): void {
   if (options.traceFrames && options.trace === undefined)
-    throw new ExitError('--trace-frames requires --trace', EXIT.usage);
+    throw usageError('--trace-frames requires --trace');
 }

@@ -1,7 +1,11 @@
-/** `roost rotate`: distributes a new key to a running swarm over its radio. */
+/** `roost rotate` and `roost revoke`: distributes a new key to a running swarm over its radio. */
 
-import type { SwarmConfig } from '../../firmware/config/index.ts';
-import { findMember, resolveMemberId, shownPath } from '../../firmware/config/index.ts';
+import {
+  findMember,
+  resolveMemberId,
+  type SwarmConfig,
+  shownPath,
+} from '../../firmware/config/index.ts';
 import {
   controllerOf,
   hasController,
@@ -11,25 +15,26 @@ import {
   type Roster,
 } from '../../src/protocol/index.ts';
 import { newestKey } from '../../src/wire/keyring.ts';
-import { EXIT, ExitError } from '../cli/errors.ts';
-import { say } from '../cli/say.ts';
+import { EXIT, ExitError, usageError } from '../cli/errors.ts';
+import { printJson, say, warn } from '../cli/say.ts';
+import type { SwarmOptions } from '../cli/shared-options.ts';
 import {
   type Administrator,
   isUnfinished,
   openAdministrator,
+  requirePerMemberKeys,
   stillRevoked,
+  withKeyFileLock,
   withNextKey,
   withReadmitted,
 } from '../keys/administrator.ts';
 import { keyRecipients, type RotationEnd, rotate } from '../keys/rotation.ts';
-import { requirePerMemberKeys } from '../keys/shared-key.ts';
 import { openZoneRadio } from '../keys/zone-radio.ts';
 import { loadRunningSwarm } from '../members/ask-swarm.ts';
-import { withKeyFileLock } from './change-lock.ts';
 
-export interface RotateOptions {
-  readonly config: string;
-  readonly set: readonly string[];
+export interface RotateOptions extends SwarmOptions {
+  /** With `roost revoke`: the members that do not get the new key. */
+  readonly ids?: readonly string[];
   readonly master?: string;
   /** Members not to wait for. */
   readonly without?: readonly string[];
@@ -39,7 +44,6 @@ export interface RotateOptions {
   readonly overlap?: number;
   /** Distributes the current key again. */
   readonly again?: boolean;
-  readonly json?: boolean;
 }
 
 const OVERLAP_BEATS = 10;
@@ -50,11 +54,7 @@ const MIN_TIMEOUT_MS = 120_000;
 const MIN_ROUNDS = 4;
 
 export async function run(options: RotateOptions): Promise<void> {
-  await changeKey(options, []);
-}
-
-/** Rotates the key. The members in `revoke` do not get the new one. */
-export async function changeKey(options: RotateOptions, revoke: readonly string[]): Promise<void> {
+  const { ids: revoke = [] } = options;
   const idOf = (typed: string): string => resolveMemberId(options.config, typed, options.set);
   const selection = { set: options.set, member: revoke[0] && idOf(revoke[0]) };
   const config = await loadRunningSwarm(options.config, selection, say);
@@ -92,7 +92,7 @@ export async function rotateWithout(
     if (end.how !== 'done') throw new ExitError(...refusalOf(end, config.roster));
     const missing = end.missing.map((member) => memberId(config.roster, member));
     if (missing.length > 0)
-      say(`warning: the new key did not reach ${missing.join(', ')}; flash each of them`);
+      warn(`the new key did not reach ${missing.join(', ')}; flash each of them`);
     say('the swarm has a new key; update your backup of this folder');
   });
 }
@@ -170,9 +170,8 @@ function refuseRepeated(
 ): void {
   if (isUnfinished(file.ring) || !revoke.every((member) => still.includes(member))) return;
   const names = revoke.map((member) => memberId(roster, member)).join(', ');
-  throw new ExitError(
+  throw usageError(
     `already revoked: ${names}; to send the current key to members that missed it, run: roost rotate --again`,
-    EXIT.usage,
   );
 }
 
@@ -181,14 +180,14 @@ function warnOfTooFew(revoked: readonly MemberIndex[], roster: Roster): void {
     (entry, pad) => hasController(entry) && revoked.includes(controllerOf(roster, pad)),
   );
   if (pads.length > 0)
-    say(
-      `warning: robots cannot charge at ${pads.map(({ id }) => id).join(', ')} while the pad controller is revoked`,
+    warn(
+      `robots cannot charge at ${pads.map(({ id }) => id).join(', ')} while the pad controller is revoked`,
     );
   const count = roster.robots.length;
   const left = roster.robots.filter((_, robot) => !revoked.includes(robot)).length;
   if (left >= majority(count)) return;
-  say(
-    `warning: this leaves ${left} of ${count} robots, too few to elect a leader, so charging will stop the next time a token is lost. ` +
+  warn(
+    `this leaves ${left} of ${count} robots, too few to elect a leader, so charging will stop the next time a token is lost. ` +
       'Create a new swarm from the remaining robots',
   );
 }
@@ -202,7 +201,7 @@ function report(end: RotationEnd, administrator: Administrator, options: RotateO
   const [switched, unconfirmed, missing] = [end.switched, end.unconfirmed, end.missing].map(ids);
   if (options.json) {
     const document = { schemaVersion: 1, key: keyId, switched, unconfirmed, missing };
-    process.stdout.write(`${JSON.stringify(document, null, 2)}\n`);
+    printJson(document, 2);
   } else
     process.stdout.write(
       `key ${keyId} is in use by: ${switched!.join(', ') || 'no members yet'}\n`,

@@ -1,8 +1,8 @@
-/** Arguments, options and help of `roost rotate`. */
+/** Arguments, options and help of `roost rotate` and `roost revoke`. */
 
 import { type Command, InvalidArgumentError } from 'commander';
 import { commaSeparated, duration } from '../cli/arguments.ts';
-import { addSwarmOptions } from '../cli/shared-options.ts';
+import { addSwarmOptions, lazily } from '../cli/shared-options.ts';
 
 /** The old key, even a stolen one, stays valid during the overlap, so a day is the limit. */
 const MAX_OVERLAP_MS = 86_400_000;
@@ -11,9 +11,14 @@ export function addRotateCommand(program: Command): void {
   addKeyChangeOptions(addSwarmOptions(program.command('rotate')))
     .description('distribute a new key to the running swarm')
     .option('--again', 'resend the current key to members that were offline')
-    .action(async (options) => {
-      await (await import('./action.ts')).run({ set: [], ...options });
-    });
+    .action(lazily(() => import('./action.ts')));
+}
+
+export function addRevokeCommand(program: Command): void {
+  addKeyChangeOptions(addSwarmOptions(program.command('revoke')))
+    .description('lock out lost or stolen members by rotating the key')
+    .argument('<ids...>', 'IDs of the members to revoke')
+    .action(lazily(() => import('./action.ts')));
 }
 
 /** Adds the options that `rotate` and `revoke` share. */

@@ -10,6 +10,6 @@ const SCHEMAS = {
   'board-pad': () => boardSchemaJson('pad'),
 };
 
-export function run(file: keyof typeof SCHEMAS): void {
+export function run({ file }: { readonly file: keyof typeof SCHEMAS }): void {
   process.stdout.write(SCHEMAS[file]());
 }

@@ -1,6 +1,7 @@
 /** Arguments, options and help of `roost schema`. */
 
 import { Argument, type Command } from 'commander';
+import { lazily } from '../cli/shared-options.ts';
 
 const SCHEMAS = ['swarm', 'scenario', 'board-robot', 'board-pad'] as const;
 
@@ -9,7 +10,5 @@ export function addSchemaCommand(program: Command): void {
     .command('schema')
     .description('print the JSON Schema for swarm, scenario or board files')
     .addArgument(new Argument('[file]', 'type of file').choices(SCHEMAS).default('swarm'))
-    .action(async (file) => {
-      (await import('./action.ts')).run(file);
-    });
+    .action(lazily(() => import('./action.ts')));
 }

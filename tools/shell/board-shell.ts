@@ -62,6 +62,17 @@ export function logIndented(log: (line: string) => void, line: string): void {
   if (line.trim() !== '') log(`  ${line.trim()}`);
 }
 
+/** Rejects with a FlashError if the connection breaks. */
+export async function runAsRoot(
+  shell: BoardShell,
+  script: string,
+  options: RunOptions = {},
+): Promise<CommandResult> {
+  const result = await shell.run(script, { ...options, asRoot: true });
+  if (result.isCut) throw cutOff(shell);
+  return result;
+}
+
 export function cutOff({ shown }: BoardShell): FlashError {
   return new FlashError('unreachable', `${shown}: connection lost`);
 }

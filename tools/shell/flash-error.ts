@@ -1,6 +1,7 @@
 /** Errors of flashing a board. */
 
 import { addAbortListener } from 'node:events';
+import { EXIT, type ExitCode, ExitError } from '../cli/errors.ts';
 
 /**
  * - `refused`: something must be fixed first. The board still runs its previous release.
@@ -11,8 +12,16 @@ import { addAbortListener } from 'node:events';
  */
 type FlashErrorKind = 'refused' | 'unreachable' | 'time-out' | 'rolled-back' | 'interrupted';
 
+const CODES: Readonly<Record<FlashErrorKind, ExitCode>> = {
+  refused: EXIT.config,
+  unreachable: EXIT.unreachable,
+  'time-out': EXIT.timeout,
+  'rolled-back': EXIT.timeout,
+  interrupted: EXIT.fault,
+};
+
 /** The message is ready to show: the problem, its location, the fix, and the board's state. */
-export class FlashError extends Error {
+export class FlashError extends ExitError {
   override readonly name = 'FlashError';
   readonly kind: FlashErrorKind;
   /** Machine-readable details that accompany the message. */
@@ -23,16 +32,20 @@ export class FlashError extends Error {
     message: string,
     options: ErrorOptions & { readonly details?: Readonly<Record<string, unknown>> } = {},
   ) {
-    super(message, options);
+    super(message, CODES[kind], options);
     this.kind = kind;
     this.details = options.details ?? {};
   }
 }
 
-export async function unlessInterrupted<T>(work: Promise<T>, signal: AbortSignal): Promise<T> {
+export async function unlessInterrupted<T>(
+  work: Promise<T>,
+  signal: AbortSignal,
+  message = (): string => 'interrupted; run the same command again to continue',
+): Promise<T> {
   const { promise, reject } = Promise.withResolvers<never>();
   using _listener = addAbortListener(signal, () =>
-    reject(new FlashError('interrupted', 'interrupted; run the same command again to continue')),
+    reject(new FlashError('interrupted', message())),
   );
   return await Promise.race([work, promise]);
 }

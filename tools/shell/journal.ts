@@ -4,7 +4,7 @@ import { PassThrough } from 'node:stream';
 import { parseObject } from '../../src/common/json.ts';
 import { plainLines } from '../../src/common/plain-text.ts';
 import type { OutputLine } from '../../src/runtime/software.ts';
-import { type BoardShell, cutOff, errorSummary } from './board-shell.ts';
+import { type BoardShell, errorSummary, runAsRoot } from './board-shell.ts';
 import { FlashError } from './flash-error.ts';
 
 /** Enough for a traceback. */
@@ -34,9 +34,8 @@ export async function readJournal(
   print: (line: OutputLine) => void,
 ): Promise<void> {
   const seconds = Math.max(0, Math.ceil((Date.now() - fromMs) / 1000));
-  const result = await shell.run(RECENT, {
+  const result = await runAsRoot(shell, RECENT, {
     args: [String(seconds), follow ? 'yes' : ''],
-    asRoot: true,
     input: new PassThrough(),
     onLine(line) {
       for (const { MESSAGE: message, __REALTIME_TIMESTAMP: micros } of entriesIn(line)) {
@@ -45,7 +44,6 @@ export async function readJournal(
       }
     },
   });
-  if (result.isCut) throw cutOff(shell);
   if (result.code !== 0)
     throw new FlashError(
       'refused',

@@ -1,8 +1,7 @@
 /** `roost shutdown`: stops the whole swarm gracefully, through its telemetry broker. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { SwarmConfig } from '../../firmware/config/index.ts';
-import { loadZones } from '../../firmware/config/index.ts';
+import { loadZones, type SwarmConfig } from '../../firmware/config/index.ts';
 import { brokerCredentials, MONITOR_USER, newProbeTopic } from '../../firmware/mqtt/index.ts';
 import { telemetryUrls } from '../../firmware/telemetry/index.ts';
 import { hasNoTrace, Shutdown, type ShutdownResult } from '../../monitor/server/shut-down.ts';
@@ -16,43 +15,37 @@ import {
 } from '../../src/protocol/index.ts';
 import { testRetained } from '../broker/features.ts';
 import { EXIT, ExitError } from '../cli/errors.ts';
-import { say } from '../cli/say.ts';
-import { openCommandConnection } from '../operate/connection.ts';
+import { printJson, say } from '../cli/say.ts';
+import type { SwarmOptions } from '../cli/shared-options.ts';
+import { openCommandConnection } from '../client/connection.ts';
 
-interface ShutdownCommand {
-  readonly config: string;
-  readonly set: readonly string[];
+interface ShutdownCommand extends SwarmOptions {
   /** Appears in each member's log. */
   readonly reason?: string | undefined;
   /** The timeout in milliseconds for robots to leave their pads, and for each group to exit. */
   readonly patience?: number | undefined;
-  readonly json?: boolean | undefined;
 }
 
 const TIMEOUT_MS = 60_000;
 
 export async function run(command: ShutdownCommand): Promise<void> {
   const zones = loadZones(command.config, { set: command.set });
-  const swarm = openCommandConnection(zones, 'shutdown');
-  try {
-    await swarm.ready();
-    const startedMs = performance.now();
-    const stop = (zone: SwarmConfig): Promise<ShutdownResult> =>
-      new Shutdown(planOf(zone, swarm.view(), command), {
-        view: swarm.view,
-        command: (verb, member) => swarm.send({ verb, member, reason: command.reason ?? null }),
-        sleep: (ms) => sleep(ms),
-        nowMs: () => performance.now(),
-        log: say,
-      }).run();
-    const result = mergeResults(await Promise.all(zones.map(stop)));
-    const tookMs = performance.now() - startedMs;
-    const end = await verifyAbsent(result, zones, swarm.view());
-    const isCertain = reportAbsent(end.absent, swarm.view());
-    report(end, { tookMs, isCertain, json: command.json === true });
-  } finally {
-    await swarm.close();
-  }
+  await using swarm = openCommandConnection(zones, 'shutdown');
+  await swarm.ready();
+  const startedMs = performance.now();
+  const stop = (zone: SwarmConfig): Promise<ShutdownResult> =>
+    new Shutdown(planOf(zone, swarm.view(), command), {
+      view: swarm.view,
+      command: (verb, member) => swarm.send({ verb, member, reason: command.reason ?? null }),
+      sleep: (ms) => sleep(ms),
+      nowMs: () => performance.now(),
+      log: say,
+    }).run();
+  const result = mergeResults(await Promise.all(zones.map(stop)));
+  const tookMs = performance.now() - startedMs;
+  const end = await verifyAbsent(result, zones, swarm.view());
+  const isCertain = reportAbsent(end.absent, swarm.view());
+  report(end, { tookMs, isCertain, json: command.json === true });
 }
 
 function planOf(
@@ -149,7 +142,7 @@ function report(
 ): void {
   if (json) {
     const document = { schemaVersion: 1, stopped, absent, left, tookMs: Math.round(tookMs) };
-    process.stdout.write(`${JSON.stringify(document)}\n`);
+    printJson(document);
   }
   const silent = Object.entries(left);
   if (silent.length > 0) {

@@ -2,7 +2,7 @@
 
 import type { Command } from 'commander';
 import { duration } from '../cli/arguments.ts';
-import { addSwarmOptions } from '../cli/shared-options.ts';
+import { addSwarmOptions, lazily } from '../cli/shared-options.ts';
 
 const HELP = `
 Robots leave their pads first, but a parked or disabled robot stays where it is.
@@ -22,7 +22,5 @@ export function addShutdownCommand(program: Command): void {
     )
     .option('--json', 'print the result as JSON')
     .addHelpText('after', HELP)
-    .action(async (options) => {
-      await (await import('./action.ts')).run({ set: [], ...options });
-    });
+    .action(lazily(() => import('./action.ts')));
 }

@@ -4,11 +4,17 @@ import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { dirname } from 'node:path';
-import type { Mix, MixedPart, Summary } from '../../sim/campaign/index.ts';
-import { chargingWarning, type Shard, seedsOf } from '../../sim/campaign/index.ts';
+import {
+  chargingWarning,
+  type Mix,
+  type MixedPart,
+  type Shard,
+  type Summary,
+  seedsOf,
+} from '../../sim/campaign/index.ts';
 import { ALL_FAULTS } from '../../sim/faults/index.ts';
 import { type BatteryLog, forecastsText, logsOf, logText } from '../../sim/file/index.ts';
-import { EXIT, ExitError } from '../cli/errors.ts';
+import { EXIT, usageError } from '../cli/errors.ts';
 import { say } from '../cli/say.ts';
 import { advise, NO_ADVICE } from './advice/advise.ts';
 import { runCampaign } from './campaign.ts';
@@ -52,18 +58,16 @@ export async function run(command: SimCommand): Promise<void> {
   checkOutputs(command, plan);
   const seeds = seedsOf(range.from, range.to, command.shard ?? { index: 1, count: 1 });
   if (seeds.length === 0)
-    throw new ExitError(
+    throw usageError(
       `this shard has no seeds to run, because ${range.from}..${range.to} has fewer seeds than there are shards; use more seeds or fewer shards`,
-      EXIT.usage,
     );
   const hasFile = path !== null || command.config !== undefined;
   if (!hasFile && command.robots === undefined && existsSync('swarm.yaml'))
     say('swarm.yaml is not used in this run; add -c swarm.yaml to simulate its robots');
   const isMixed = command.seeds !== undefined && !hasFile && !assumptions;
   if (command.mix && !isMixed)
-    throw new ExitError(
+    throw usageError(
       '--mix applies only to random swarms; use it with --seeds, and without a file or robot options',
-      EXIT.usage,
     );
   const keepsHistory =
     seeds.length === 1 && (assumptions !== undefined || command.report !== undefined);
@@ -144,16 +148,12 @@ export async function run(command: SimCommand): Promise<void> {
 /** Refuses early, because a run may take a while. */
 function checkOutputs({ trace, report, shrink }: Outputs, { swarm }: Plan): void {
   if (shrink !== undefined && swarm)
-    throw new ExitError(
-      '--shrink cannot be used with a swarm file; use --report or --trace instead',
-      EXIT.usage,
-    );
+    throw usageError('--shrink cannot be used with a swarm file; use --report or --trace instead');
   if (swarm)
     for (const path of [trace, report])
       if (path !== undefined && !existsSync(dirname(path)))
-        throw new ExitError(
+        throw usageError(
           `cannot write ${path}: directory ${dirname(path)} does not exist; create it first`,
-          EXIT.usage,
         );
 }
 

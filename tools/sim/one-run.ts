@@ -1,7 +1,7 @@
 /** Repeats one run to write its trace, its report or a shrunk scenario. */
 
 import { closeSync, openSync, writeFileSync, writeSync } from 'node:fs';
-import { nodeCrypto, pathArgument, version } from '../../firmware/index.ts';
+import { nodeCrypto, pathArgument, quoted, version } from '../../firmware/index.ts';
 import { type Summary, shrink } from '../../sim/campaign/index.ts';
 import type { Scenario } from '../../sim/index.ts';
 import { type FleetInput, KeptRecords, renderReport } from '../../sim/report/index.ts';
@@ -15,7 +15,6 @@ import {
 import { formatDuration, plural } from '../../src/common/format.ts';
 import { allRobots, memberIds as rosterIds } from '../../src/protocol/index.ts';
 import type { TraceRecord } from '../../src/runtime/trace.ts';
-import { quoted } from '../cli/shell.ts';
 import { speedNotes } from './fleet-text.ts';
 import { advance, type OnProgress } from './run-seed.ts';
 

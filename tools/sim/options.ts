@@ -3,6 +3,7 @@
 import { type Command, Option } from 'commander';
 import { duration, shard, wholeNumber } from '../cli/arguments.ts';
 import { leadHelpWith } from '../cli/help.ts';
+import { lazily } from '../cli/shared-options.ts';
 import { addScenarioOptions } from './scenario-options.ts';
 
 const HELP = `
@@ -66,8 +67,6 @@ export function addSimCommand(program: Command): void {
     .option('--merge <files...>', 'combine the --json results of several shards')
     .option('--json', 'print the result as JSON')
     .addHelpText('after', HELP)
-    .action(async (scenario, options) => {
-      await (await import('./action.ts')).run({ scenario, ...options });
-    });
+    .action(lazily(() => import('./action.ts')));
   leadHelpWith(command, LEAD);
 }

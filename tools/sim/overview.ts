@@ -3,7 +3,7 @@ import { formatShare } from '../../sim/campaign/index.ts';
 import type { ZoneHistory } from '../../sim/history/index.ts';
 import type { ZoneCapacity } from '../../sim/report/index.ts';
 import { formatCount } from '../../src/common/format.ts';
-import { withInvokedCommand } from '../cli/shell.ts';
+import { withInvokedCommand } from '../cli/say.ts';
 import type { Advice } from './advice/advise.ts';
 
 type Figure = readonly [label: string, value: string];

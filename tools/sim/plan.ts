@@ -5,14 +5,13 @@
 
 import { statSync } from 'node:fs';
 import { applySettings, readSource, valueAt } from '../../firmware/config/index.ts';
-import { ConfigError, pathArgument } from '../../firmware/index.ts';
+import { ConfigError, pathArgument, quoted } from '../../firmware/index.ts';
 import { faultNames } from '../../sim/faults/index.ts';
 import { type OptionSetting, parseScenario, readScenario } from '../../sim/file/index.ts';
 import type { Scenario } from '../../sim/index.ts';
 import { formatExactDuration } from '../../sim/scenario/index.ts';
-import { EXIT, ExitError } from '../cli/errors.ts';
+import { usageError } from '../cli/errors.ts';
 import { say } from '../cli/say.ts';
-import { quoted } from '../cli/shell.ts';
 import { batteryWarnings } from '../plan/battery.ts';
 import { paced } from './pacing.ts';
 import { robotAssumptions, robotOptionsOf, withBatteries, withRobots } from './robots.ts';
@@ -46,7 +45,7 @@ export function planOf(
 ): Plan {
   const { config } = flags;
   if (path !== null && config !== undefined)
-    throw new ExitError(`specify either ${path} or -c ${config}, not both`, EXIT.usage);
+    throw usageError(`specify either ${path} or -c ${config}, not both`);
   const file = config ?? path;
   const written = config === undefined ? peek(path) : readSource(config).value;
   const isSwarm = file !== null && isSwarmFile(written);
@@ -136,10 +135,9 @@ function overridesOf({ set = [] }: ScenarioFlags): OptionSetting[] {
     const file = {};
     const setting = applySettings(file, [text])[0]!;
     if (setting.path.length > 2)
-      throw new ExitError(
+      throw usageError(
         `${setting.option}: a scenario setting has at most two levels, for example charging.chargeTo=80; ` +
           'to override a setting in a swarm file, specify the file with -c',
-        EXIT.usage,
       );
     return { ...setting, value: valueAt(file, setting.path) } as OptionSetting;
   });
@@ -174,7 +172,7 @@ function readWith(path: string | null, settings: readonly OptionSetting[], warn:
     const options = new Set(settings.map(({ option }) => option));
     if (!problems.every(({ where }) => options.has(where))) throw error;
     const text = problems.length === 1 ? message : new ConfigError(SUBJECT, problems).message;
-    throw new ExitError(text, EXIT.usage);
+    throw usageError(text);
   }
 }
 

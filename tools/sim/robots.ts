@@ -1,12 +1,12 @@
 /** Applies the options of robot-options.ts to a scenario, and states what they assume. */
 
+import { quoted } from '../../firmware/index.ts';
 import type { Battery, Scenario } from '../../sim/index.ts';
 import { batteryText, bodiesOf } from '../../sim/plan/index.ts';
 import { formatExactDuration } from '../../sim/scenario/index.ts';
 import { formatDuration } from '../../src/common/format.ts';
 import { allRobots } from '../../src/protocol/index.ts';
-import { EXIT, ExitError } from '../cli/errors.ts';
-import { quoted } from '../cli/shell.ts';
+import { usageError } from '../cli/errors.ts';
 import { batteryOf } from '../plan/battery.ts';
 import { DUTY_DEFAULTS, timesOf } from '../plan/duty-defaults.ts';
 import type { RobotFlags } from './robot-options.ts';
@@ -93,9 +93,8 @@ function jobsOf({ jobs }: Scenario, { job, idle, shift }: RobotFlags): Scenario[
       ...(shift && { shift }),
     };
   if (idle === undefined && shift === undefined) return undefined;
-  throw new ExitError(
+  throw usageError(
     `--${shift ? 'shift' : 'idle'} requires --job; add a job duration, for example --job 20min`,
-    EXIT.usage,
   );
 }
 

@@ -25,9 +25,9 @@ import {
   type Roster,
   type Timing,
 } from '../../src/protocol/index.ts';
-import { EXIT, ExitError } from '../cli/errors.ts';
+import { usageError } from '../cli/errors.ts';
 import { batteryWarnings, fleetBatteries } from '../plan/battery.ts';
-import { HOW_TO_DESCRIBE, missingPresetWarnings } from '../plan/missing-battery.ts';
+import { HOW_TO_DESCRIBE, missingPresetWarnings } from '../plan/duty-defaults.ts';
 import type { ScenarioFlags } from './scenario-options.ts';
 
 export interface SwarmZone {
@@ -123,7 +123,7 @@ export function swarmZones(path: string, flags: ScenarioFlags, base: Scenario): 
 }
 
 function refuse(message: string): never {
-  throw new ExitError(message, EXIT.usage);
+  throw usageError(message);
 }
 
 /** The swarm after all its additions, with the numbers of robots and pads that the options ask for. */

@@ -5,28 +5,22 @@ import { telemetryUrls } from '../../firmware/telemetry/index.ts';
 import { STATE_WITHIN_MS } from '../../monitor/host/new-fold.ts';
 import { type SwarmWatch, watchSwarm } from '../../monitor/host/watch-swarm.ts';
 import { formatList, formatWholeSeconds } from '../../monitor/view/format.ts';
-import { EXIT, ExitError } from '../cli/errors.ts';
+import { onStopSignal, usageError } from '../cli/errors.ts';
 import { isTerminal } from '../cli/full-screen.ts';
 import { pollUntil, REAL_TIME } from '../cli/polling.ts';
-import { say } from '../cli/say.ts';
+import { printJson, say } from '../cli/say.ts';
+import type { SwarmOptions } from '../cli/shared-options.ts';
 import { TopScreen } from './screen.ts';
-
-interface TopCommand {
-  readonly config: string;
-  readonly set: readonly string[];
-  readonly json?: boolean | undefined;
-}
 
 const REDRAW_MS = 250;
 
-export async function run(command: TopCommand): Promise<void> {
+export async function run(command: SwarmOptions): Promise<void> {
   const zones = loadZones(command.config, { set: command.set });
   // Missing telemetry is reported before a missing terminal.
   telemetryUrls(zones);
   if (!command.json && !isTerminal())
-    throw new ExitError(
+    throw usageError(
       'the live view requires a terminal; in a script or a pipe, use roost top --json',
-      EXIT.usage,
     );
   const watch = watchSwarm(zones, 'top', { isSnapshot: command.json === true });
   if (command.json) await once(watch);
@@ -37,7 +31,7 @@ async function once({ link, ready, view, awaitedMembers }: SwarmWatch): Promise<
   try {
     await ready();
     await confirmOldStates(awaitedMembers);
-    process.stdout.write(`${JSON.stringify(view())}\n`);
+    printJson(view());
   } finally {
     await link.close();
   }
@@ -66,8 +60,7 @@ async function live({ link, view }: SwarmWatch): Promise<void> {
     view,
     onEnd: ended.resolve,
   });
-  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
-    process.on(signal, () => ended.resolve());
+  onStopSignal(() => ended.resolve());
   const redraw = setInterval(() => screen.draw(), REDRAW_MS);
   await ended.promise;
   clearInterval(redraw);

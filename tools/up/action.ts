@@ -3,8 +3,13 @@
 import { join, resolve } from 'node:path';
 import { availableMemory } from 'node:process';
 import { bodyOf } from '../../firmware/body/index.ts';
-import type { SwarmConfig } from '../../firmware/config/index.ts';
-import { loadZones, resolveMemberId, shownPath } from '../../firmware/config/index.ts';
+import {
+  loadZones,
+  resolveMemberId,
+  type SwarmConfig,
+  shownPath,
+} from '../../firmware/config/index.ts';
+import { onFile } from '../../firmware/index.ts';
 import { storedStates } from '../../firmware/member/index.ts';
 import { transportOf } from '../../firmware/radio/index.ts';
 import { telemetryUrls } from '../../firmware/telemetry/index.ts';
@@ -12,8 +17,8 @@ import { isPassive, listedRobots } from '../../src/protocol/index.ts';
 import { confirmation } from '../cli/confirm.ts';
 import { EXIT, ExitError } from '../cli/errors.ts';
 import { type Answers, type Confirm, isAnswered } from '../cli/questions.ts';
-import { say } from '../cli/say.ts';
-import { onFile } from '../cli/shell.ts';
+import { say, warn } from '../cli/say.ts';
+import type { SwarmOptions } from '../cli/shared-options.ts';
 import { checkedZones, warningsOf } from '../doctor/checked-swarm.ts';
 import { adoptPlans } from '../members/adopt-plans.ts';
 import { askSwarm } from '../members/ask-swarm.ts';
@@ -27,9 +32,7 @@ import { openPage } from './page.ts';
 import { endWith, runSwarm } from './run-swarm.ts';
 import { prepareTrial } from './trial.ts';
 
-interface UpCommand extends Answers {
-  readonly config: string;
-  readonly set: readonly string[];
+interface UpCommand extends Answers, SwarmOptions {
   /** The members to start. Empty means all. */
   readonly ids: readonly string[];
   readonly forMs?: number | undefined;
@@ -37,7 +40,6 @@ interface UpCommand extends Answers {
   readonly logs?: string | undefined;
   /** Port of the monitor page. No page is served by default. */
   readonly http?: number | undefined;
-  readonly json?: boolean | undefined;
 }
 
 /** The memory of one member, excluding shared pages. */
@@ -49,7 +51,7 @@ export async function run({ config: file, forMs, json, ...command }: UpCommand):
   const isTrial = written.some(({ hub }) => hub !== undefined);
   const answers = isTrial ? command : await planMembers(written, command);
   const checked = checkedZones(file, command.set);
-  for (const warning of checked.flatMap(warningsOf)) say(`warning: ${warning}`);
+  for (const warning of checked.flatMap(warningsOf)) warn(warning);
   const { set, zones, ears } = await (isTrial ? asTrial : withTelemetry)(
     file,
     checked,
@@ -62,7 +64,7 @@ export async function run({ config: file, forMs, json, ...command }: UpCommand):
   needMemory(here.length);
   const brokers = await readyBrokers(zones, needBroker, say);
   for (const [why, who] of lostLinks)
-    say(`warning: starting ${who.join(', ')} with a link missing: ${why}`);
+    warn(`starting ${who.join(', ')} with a link missing: ${why}`);
   const logs = resolve(command.logs ?? join(checked[0]!.state, 'logs'));
   const page = command.http === undefined ? null : await openPage(zones, command.http, 'up');
   const logsNote = `logs: ${shownPath(logs)}`;

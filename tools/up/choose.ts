@@ -3,13 +3,13 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { bodyOf, GPIO_DEVICE } from '../../firmware/body/index.ts';
-import type { SwarmConfig } from '../../firmware/config/index.ts';
 import {
   configError,
   findMember,
   IDENTICAL_ID,
   loadSwarm,
   pathText,
+  type SwarmConfig,
   shownPath,
 } from '../../firmware/config/index.ts';
 import { commandFor, idWithOptions, onFile, pathArgument } from '../../firmware/index.ts';
@@ -24,8 +24,7 @@ import {
   unicastTransport,
 } from '../../firmware/radio/index.ts';
 import { hasController, listedPads, listedRobots } from '../../src/protocol/index.ts';
-import { mayOpen } from '../doctor/may-open.ts';
-import { whoRuns } from '../doctor/who-runs.ts';
+import { mayOpen, whoRuns } from '../doctor/machine.ts';
 import type { Launched } from './launch.ts';
 
 export interface Choice {

@@ -2,7 +2,7 @@
 
 import type { Command } from 'commander';
 import { duration, wholeNumber } from '../cli/arguments.ts';
-import { addRepairOptions, addSwarmOptions } from '../cli/shared-options.ts';
+import { addRepairOptions, addSwarmOptions, lazily } from '../cli/shared-options.ts';
 
 const HELP = `
 If the swarm file uses a broker on this machine and none is running, this
@@ -34,7 +34,5 @@ export function addUpCommand(program: Command): void {
     .option('--yes', 'confirm the removal of members')
     .option('--json', 'print only the final summary, as JSON')
     .addHelpText('after', HELP)
-    .action(async (ids, { for: forMs, ...options }) => {
-      await (await import('./action.ts')).run({ ids, set: [], ...options, forMs });
-    });
+    .action(lazily(() => import('./action.ts'), { for: 'forMs' }));
 }

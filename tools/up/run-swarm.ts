@@ -11,9 +11,9 @@ import type { PadView, SwarmView } from '../../monitor/view/view.ts';
 import { errorMessage, formatCount, formatDuration, plural } from '../../src/common/format.ts';
 import { exitText, waitSentence } from '../../src/runtime/reason-text.ts';
 import type { EventRecord } from '../../src/runtime/trace.ts';
-import { EXIT, type ExitError, fail } from '../cli/errors.ts';
+import { EXIT, type ExitError, fail, onStopSignal } from '../cli/errors.ts';
 import { isTerminal } from '../cli/full-screen.ts';
-import { say } from '../cli/say.ts';
+import { say, warn } from '../cli/say.ts';
 import { TopScreen } from '../top/screen.ts';
 import { type Launched, launcher } from './launch.ts';
 import { Supervisor } from './supervisor.ts';
@@ -63,7 +63,7 @@ export async function runSwarm(run: SwarmRun): Promise<SwarmEnd> {
   const { stdin, stdout } = process;
   const ended = Promise.withResolvers<void>();
   const onEnd = () => ended.resolve();
-  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, onEnd);
+  onStopSignal(onEnd);
   if (isDrawn) {
     // A closed terminal stops the swarm gracefully instead of killing this process.
     stdout.removeAllListeners('error').on('error', onEnd);
@@ -125,7 +125,7 @@ export async function runSwarm(run: SwarmRun): Promise<SwarmEnd> {
   if (isDrawn) for (const text of news.slice(-MAX_NEWS)) say(text);
   const summary = tally.summary((performance.now() - startedMs) / 1000);
   const isBlind = !hasEvents && !watch.view().broker.up;
-  if (isBlind) say('warning: no telemetry was received, so the summary is empty');
+  if (isBlind) warn('no telemetry was received, so the summary is empty');
   const { robots: views } = watch.view();
   const exception = robots.some((id) => views[id]?.parkedBy)
     ? ', except parked robots that can stay docked'

@@ -21,12 +21,13 @@ import {
 import { EXIT, ExitError } from '../cli/errors.ts';
 
 interface UpdateVerifyOptions {
+  readonly folder: string;
   readonly config: string;
   /** File with the serial of the last accepted order. It may be missing. */
   readonly last: string;
 }
 
-export async function run(folder: string, { config: path, last }: UpdateVerifyOptions) {
+export async function run({ folder, config: path, last }: UpdateVerifyOptions) {
   needRootsOwn(path);
   const { swarm, update } = loadSwarm(path);
   if (update === null) {

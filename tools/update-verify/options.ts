@@ -1,6 +1,7 @@
 /** Arguments and options of `roost update-verify`. Only a board's guard calls this hidden command. */
 
 import type { Command } from 'commander';
+import { lazily } from '../cli/shared-options.ts';
 
 export function addUpdateVerifyCommand(program: Command): void {
   program
@@ -9,7 +10,5 @@ export function addUpdateVerifyCommand(program: Command): void {
     .argument('<folder>', 'directory with a copy of the update that the member cannot modify')
     .requiredOption('-c, --config <file>', 'path to the swarm file')
     .requiredOption('--last <file>', 'file with the serial number of the last accepted update')
-    .action(async (folder, options) => {
-      await (await import('./action.ts')).run(folder, options);
-    });
+    .action(lazily(() => import('./action.ts')));
 }

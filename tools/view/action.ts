@@ -8,8 +8,8 @@ import { isVirtual, renderTrace, TraceReader } from '../../sim/report/index.ts';
 import { parseTime } from '../../src/common/duration.ts';
 import { plural } from '../../src/common/format.ts';
 import type { TraceRecord } from '../../src/runtime/trace.ts';
-import { EXIT, ExitError } from '../cli/errors.ts';
-import { say } from '../cli/say.ts';
+import { EXIT, ExitError, usageError } from '../cli/errors.ts';
+import { say, warn } from '../cli/say.ts';
 import { parseSince } from '../logs/since.ts';
 
 interface Options {
@@ -24,7 +24,7 @@ export async function run({ traces, at, out }: Options): Promise<void> {
   const files = [...new Set(traces.flatMap(filesIn))];
   const page = out ?? relative('.', `${resolve(traces[0]!)}.html`);
   if (files.some((file) => resolve(file) === resolve(page)))
-    throw new ExitError(`--out ${page} would overwrite a trace; choose another file`, EXIT.usage);
+    throw usageError(`--out ${page} would overwrite a trace; choose another file`);
   const first = await firstRecordOf(files);
   const atMs = at === undefined ? null : momentOf(at, first);
   const reader = new TraceReader(atMs);
@@ -40,12 +40,9 @@ export async function run({ traces, at, out }: Options): Promise<void> {
   }
   const { input, extent, clockNote } = reader.end();
   if (atMs !== null && (atMs < extent.fromMs - MINUTE_MS || atMs > extent.toMs + MINUTE_MS))
-    throw new ExitError(
-      `--at ${at} is outside the trace; use a time from ${extent.text}`,
-      EXIT.usage,
-    );
+    throw usageError(`--at ${at} is outside the trace; use a time from ${extent.text}`);
   if (clockNote !== null) notes.push(clockNote);
-  for (const note of notes) say(`warning: ${note}`);
+  for (const note of notes) warn(note);
   writeFileSync(page, renderTrace(input, traces.map((path) => basename(path)).join(', '), notes));
   say(`wrote ${page}; open it in a browser`);
 }
@@ -54,10 +51,7 @@ function filesIn(path: string): string[] {
   const stats = statSync(path);
   if (stats.isFile()) return [path];
   if (!stats.isDirectory())
-    throw new ExitError(
-      `${path} is not a regular file; save the trace to a file first`,
-      EXIT.usage,
-    );
+    throw usageError(`${path} is not a regular file; save the trace to a file first`);
   const names = readdirSync(path).filter((name) => name.endsWith('.ndjson'));
   return names.sort().map((name) => join(path, name));
 }
@@ -94,7 +88,7 @@ async function firstRecordOf(files: readonly string[]): Promise<TraceRecord> {
       EXIT.config,
     );
   if (firsts.length > 1 && isVirtual(first))
-    throw new ExitError('a simulated trace is a whole run; specify only one file', EXIT.usage);
+    throw usageError('a simulated trace is a whole run; specify only one file');
   return first;
 }
 
@@ -113,8 +107,7 @@ function momentOf(at: string, first: TraceRecord): number {
     if (!(error instanceof InvalidArgumentError)) throw error;
   }
   const clock = isVirtual(first) ? '' : ', or a time such as 14:05 or "2026-03-04 14:05"';
-  throw new ExitError(
+  throw usageError(
     `--at ${at} is not a moment of this trace; use the time since its start, such as 90s or 2h30m${clock}`,
-    EXIT.usage,
   );
 }

@@ -1,6 +1,7 @@
 /** Arguments, options and help of `roost view`. */
 
 import type { Command } from 'commander';
+import { lazily } from '../cli/shared-options.ts';
 
 const HELP = `
 The page shows the events and frames of a trace from --trace, or from the monitor's "Export as
@@ -18,7 +19,5 @@ export function addViewCommand(program: Command): void {
     .option('--at <time>', 'moment to show: the time since the start, or a date and time')
     .option('--out <file>', 'page to write (default: the first path with .html appended)')
     .addHelpText('after', HELP)
-    .action(async (traces, options) => {
-      await (await import('./action.ts')).run({ traces, ...options });
-    });
+    .action(lazily(() => import('./action.ts')));
 }

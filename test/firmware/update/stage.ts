@@ -12,8 +12,12 @@ import { UpdateReceiver } from '../../../firmware/update/receiver.ts';
 import type { Manifest } from '../../../firmware/update/release.ts';
 import { newReleaseKeyText, publicKeyText } from '../../../firmware/update/signature.ts';
 import { UpdateFolder } from '../../../firmware/update/update-folder.ts';
-import { type LocalProgram, localProgram } from '../../../tools/flash/ota/local-program.ts';
-import { orderOf, Sender } from '../../../tools/flash/ota/sender.ts';
+import {
+  type LocalProgram,
+  localProgram,
+  orderOf,
+  Sender,
+} from '../../../tools/flash/ota/sender.ts';
 import type { LocalRelease } from '../../../tools/flash/release-source.ts';
 
 export const KEY = createPrivateKey(newReleaseKeyText());

@@ -3,8 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { buildProgram } from '../../../bin/program.ts';
-import { completionScript } from '../../../tools/completion/scripts.ts';
-import { commandSpecsOf } from '../../../tools/completion/spec.ts';
+import { commandSpecsOf, completionScript } from '../../../tools/completion/action.ts';
 import { roost } from '../../bin/run-roost.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 

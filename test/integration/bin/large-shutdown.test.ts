@@ -1,5 +1,5 @@
 import { test, vi } from 'vitest';
-import * as connection from '../../../tools/operate/connection.ts';
+import * as connection from '../../../tools/client/connection.ts';
 import { expectShutdown } from '../../bin/quirky-swarm.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 

@@ -1,7 +1,7 @@
 /** The example rover, and variants that lack one of its abilities. */
 
 import { readFileSync } from 'node:fs';
-import { exampleFile } from '../../../tools/init/example-file.ts';
+import { exampleFile } from '../../../tools/init/own-program.ts';
 
 /** Changes to the example's source. */
 const VARIANTS = {

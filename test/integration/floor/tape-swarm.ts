@@ -5,7 +5,7 @@ import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path';
 import { loadSwarm } from '../../../firmware/config/index.ts';
 import { watchSwarm } from '../../../monitor/host/watch-swarm.ts';
-import { intentionsOf } from '../../../tools/demo/floor-swarm.ts';
+import { intentionsOf } from '../../../tools/demo/floor-stage.ts';
 import { startBroker } from '../../../tools/up/broker.ts';
 import { run } from '../processes/run.ts';
 import { openTapeFloor } from './tape.ts';

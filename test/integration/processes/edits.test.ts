@@ -8,7 +8,7 @@ import { type TestContext, test } from 'vitest';
 import { loadSwarm, type SwarmConfig } from '../../../firmware/config/index.ts';
 import { writeNewKey } from '../../../firmware/settings/key.ts';
 import { type ShownState, shownStateOf } from '../../../tools/client/zone-states.ts';
-import type { FlashCommand } from '../../../tools/flash/command.ts';
+import type { FlashOptions } from '../../../tools/flash/context.ts';
 import { createFlashReporter, terminalRun } from '../../../tools/flash/result.ts';
 import { updateMembers } from '../../../tools/flash/run/members.ts';
 import { ROOST } from '../../bin/run-roost.ts';
@@ -190,9 +190,9 @@ test.concurrent('with --yes, a robot that cannot be added fails the command with
 
   const beside = lab.up(fileOf('r1', 't1'), '--yes');
   await whileRunning(beside, 'it reports the error', () => beside.log().includes(fix));
-  const flash = (options: Partial<FlashCommand>) => {
+  const flash = (options: Partial<FlashOptions>) => {
     const reporter = { ...createFlashReporter({}), log: () => {}, warn: () => {} };
-    const command = { all: true, ...options } as FlashCommand;
+    const command = { all: true, ...options } as FlashOptions;
     return updateMembers({ ...terminalRun(command, context.signal), reporter }, lab.load(), []);
   };
   await expect(flash({ yes: true })).rejects.toThrow(fix);

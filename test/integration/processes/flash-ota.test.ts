@@ -23,16 +23,15 @@ import { NOT_NEWER } from '../../../firmware/update/order-policy.ts';
 import { FINAL_PHASES, type Progress, readProgress } from '../../../firmware/update/progress.ts';
 import { readReleaseKey } from '../../../firmware/update/signature.ts';
 import { etcFilesOf } from '../../../tools/flash/etc/etc-files.ts';
-import { localProgram } from '../../../tools/flash/ota/local-program.ts';
 import {
   describePhase,
-  offlineText,
   otherCommandText,
   skippedProgramText,
   smallerChunksText,
   withheldProgramText,
 } from '../../../tools/flash/ota/send-update.ts';
-import { orderOf, Sender } from '../../../tools/flash/ota/sender.ts';
+import { localProgram, orderOf, Sender } from '../../../tools/flash/ota/sender.ts';
+import { offlineText } from '../../../tools/flash/ota/update-connection.ts';
 import { outcomeText, outdatedText } from '../../../tools/flash/ota.ts';
 import { readRelease } from '../../../tools/release/read-release.ts';
 import { ROOST } from '../../bin/run-roost.ts';

@@ -1,7 +1,7 @@
 /** The shipped rosbridge unit under systemd, with a TurtleBot 4's setup script and a stand-in for ros2. */
 
 import { expect, test } from 'vitest';
-import { exampleFile } from '../../../tools/init/example-file.ts';
+import { exampleFile } from '../../../tools/init/own-program.ts';
 import { INSTALL_UNIT, ROSBRIDGE_UNIT } from '../../../tools/init/turtlebot4.ts';
 import { makeMachine } from './machine.ts';
 

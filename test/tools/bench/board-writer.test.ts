@@ -17,7 +17,7 @@ import { ConfigError } from '../../../firmware/settings/config-error.ts';
 import { shippedBoardFile } from '../../../firmware/settings/default-boards.ts';
 import { systemFiles } from '../../../firmware/store/files.ts';
 import { StoreError } from '../../../firmware/store/store-error.ts';
-import { writeBoardNumber } from '../../../tools/bench/board-writer.ts';
+import { writeBoardNumber } from '../../../tools/bench/board-file.ts';
 import { shippedText } from '../../firmware/config/boards/complaints.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 

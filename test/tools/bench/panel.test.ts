@@ -7,7 +7,7 @@ import type {
   PadReadings,
   RobotReadings,
 } from '../../../tools/bench/boards/readings.ts';
-import { rowsText } from '../../../tools/bench/plain-output.ts';
+import { rowsText } from '../../../tools/bench/modes.ts';
 import { formatAmps, padRows, robotRows } from '../../../tools/bench/rows.ts';
 import { type PanelView, panelLines, promptLine, wrapped } from '../../../tools/bench/terminal.ts';
 import { PAD_UNO } from '../../hardware/pad/boards.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { measureWorkingVolts } from '../../../tools/bench/working-volts.ts';
+import { measureWorkingVolts } from '../../../tools/bench/calibrate.ts';
 
 function measure(voltsAt: (second: number) => number | null, cancelsAt = Number.POSITIVE_INFINITY) {
   let second = 0;

@@ -2,7 +2,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { commandFor, setInvocation, swarmCommand } from '../../../firmware/index.ts';
 import { advise, FLASH_ALL, roost, UP } from '../../../src/protocol/fix.ts';
 import { adviceText } from '../../../tools/cli/advice.ts';
-import { withInvokedCommand } from '../../../tools/cli/shell.ts';
+import { withInvokedCommand } from '../../../tools/cli/say.ts';
 
 const INVOCATION = {
   config: 'my farm.yaml',

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { loadSwarm } from '../../../firmware/config/index.ts';
 import { Floor, layOut } from '../../../sim/floor/index.ts';
-import { floorSwarmFile } from '../../../tools/demo/floor-swarm.ts';
+import { floorSwarmFile } from '../../../tools/demo/floor-stage.ts';
 import { PROGRAM_LEAVE_MS } from '../../../tools/init/new-swarm.ts';
 import { roost } from '../../bin/run-roost.ts';
 import { scratchFolder } from '../../support/scratch.ts';

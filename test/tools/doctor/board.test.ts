@@ -3,12 +3,10 @@ import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { diskRow, rootRow } from '../../../tools/doctor/board/disk.ts';
 import { installedMember, releaseRow, runningRow } from '../../../tools/doctor/board/installed.ts';
-import { modelRow } from '../../../tools/doctor/board/model.ts';
+import { modelRow, timeRow } from '../../../tools/doctor/board/kernel.ts';
 import { gpioRow, i2cRow } from '../../../tools/doctor/board/pins.ts';
-import { powerRow } from '../../../tools/doctor/board/power.ts';
+import { powerRow, temperatureRow } from '../../../tools/doctor/board/power.ts';
 import { boardRows } from '../../../tools/doctor/board/rows.ts';
-import { temperatureRow } from '../../../tools/doctor/board/temperature.ts';
-import { timeRow } from '../../../tools/doctor/board/time.ts';
 import { isDebugPlug } from '../../../tools/doctor/radio-echo.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 

@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { newKeyText, writeNewSecret } from '../../../firmware/settings/key.ts';
-import { askSecret } from '../../../tools/cli/ask-secret.ts';
+import { askSecret } from '../../../tools/cli/confirm.ts';
 import { roostHere } from '../../bin/roost-here.ts';
 import { makeRelease } from '../../support/fake-release.ts';
 import { scratchFolder } from '../../support/scratch.ts';

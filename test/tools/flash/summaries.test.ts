@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { writeNewKey } from '../../../firmware/settings/key.ts';
 import { summary } from '../../../tools/flash/boards.ts';
-import type { FlashCommand } from '../../../tools/flash/command.ts';
+import type { FlashOptions } from '../../../tools/flash/context.ts';
 import { programRows } from '../../../tools/flash/status.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 
@@ -34,7 +34,7 @@ robots: [{ id: r1, board: { program: [python3, ./drive.py] } }]
 pads: [{ id: p1, board: virtual }]
 `,
   );
-  const command = { config, set: [] as readonly string[] } as FlashCommand;
+  const command = { config, set: [] as readonly string[] } as FlashOptions;
   const rows = programRows({ program: { version: 'VERSION', files: 5 } }, command, 'r1');
   expect(rows.join().replace(/[0-9a-f]{12}/, '<hash>')).toMatchInlineSnapshot(
     `"program,VERSION, 5 files; this machine has version <hash>"`,

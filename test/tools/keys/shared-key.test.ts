@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { loadSwarm } from '../../../firmware/config/load.ts';
-import { requirePerMemberKeys } from '../../../tools/keys/shared-key.ts';
+import { requirePerMemberKeys } from '../../../tools/keys/administrator.ts';
 import { complaints, withLines } from '../../firmware/config/complaint.ts';
 import { normalize, thrownBy } from '../../support/messages.ts';
 

@@ -83,7 +83,7 @@ describe('a key over ssh', () => {
     expect(normalize(await write('k', join(folder, 'none')))).toMatchInlineSnapshot(`
       {
         "end": "failed",
-        "what": "cannot run ssh: spawn <scratch>/none ENOENT",
+        "what": "cannot run <scratch>/none: spawn <scratch>/none ENOENT; check that it is installed",
       }
     `);
   });

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import type { CommandResult } from '../../../tools/shell/board-shell.ts';
-import { boardAddress, namesMembers } from '../../../tools/shell/ssh/address.ts';
+import { boardAddress, namesMembers } from '../../../tools/shell/ssh/known-address.ts';
 import { sshError } from '../../../tools/shell/ssh/ssh-error.ts';
 import { rootAccess, type SudoPrefix, sudoPrefix } from '../../../tools/shell/ssh/ssh-shell.ts';
 

@@ -6,7 +6,7 @@ import { readZones, type SwarmConfig } from '../../../firmware/config/index.ts';
 import { quoted } from '../../../firmware/index.ts';
 import { type BrokerAddress, isSecure } from '../../../firmware/mqtt/index.ts';
 import { radioBrokerUrls } from '../../../firmware/radio/index.ts';
-import { flowText } from '../../swarm-file/append-entry.ts';
+import { flowText } from '../../swarm-file/yaml-text.ts';
 import { secureBrokerUrl } from '../hub-settings.ts';
 
 interface ReadmeOptions {

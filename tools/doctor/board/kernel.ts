@@ -1,4 +1,4 @@
-/** Checks the free memory, the hardware watchdog, and consoles on the member's serial ports. */
+/** Checks what the kernel reports: memory, watchdog, serial consoles, the model and the time. */
 
 import { basename, join } from 'node:path';
 import { formatCount } from '../../../src/common/format.ts';
@@ -74,4 +74,33 @@ export function consoleRow(root: string, port: string): Row | null {
   if (!getty) return null;
   const hint = `run: sudo systemctl mask --now ${getty[1]}`;
   return warn('console', `a login prompt uses ${port}, and corrupts its data`, hint);
+}
+
+/** Null on machines without a device tree. */
+export function modelRow(root: string): Row | null {
+  const model = textOf(root, 'proc/device-tree/model');
+  return model === null || model === '' ? null : ok('board', model);
+}
+
+/** This code is newer than this date, so an earlier clock is wrong. */
+const EARLIEST = Date.parse('2026-01-01');
+const HINT =
+  'enable network time (timedatectl set-ntp true), or add a real-time clock (RTC) module';
+
+/**
+ * Checks the wall clock. The protocol does not need it, but certificates, signed updates and logs
+ * do, and a Raspberry Pi without a network boots with a date in the past.
+ */
+export function timeRow(nowMs: number, ask: QueryProgram): Row {
+  const shown = `${new Date(nowMs).toISOString().slice(0, 16).replace('T', ' ')} UTC`;
+  if (nowMs < EARLIEST)
+    return warn('time', `the system clock is set to ${shown}, which is in the past`, HINT);
+  const synchronized = ask('timedatectl', [
+    'show',
+    '--property=NTPSynchronized',
+    '--value',
+  ])?.trim();
+  if (synchronized === 'no')
+    return warn('time', `${shown}, not synchronized with a time server`, HINT);
+  return ok('time', synchronized === 'yes' ? `${shown}, synchronized with a time server` : shown);
 }

@@ -1,7 +1,7 @@
 /** Checks that a Raspberry Pi's GPIO pins, I2C buses and sensors exist and can be opened. */
 
 import { join } from 'node:path';
-import { mayOpen as canOpen, type MayOpen } from '../may-open.ts';
+import { mayOpen as canOpen, type MayOpen } from '../machine.ts';
 import { failed, ok, type Row, warn } from '../row.ts';
 import { namesIn, numberOf, textOf } from './files.ts';
 

@@ -1,6 +1,6 @@
 /**
- * Checks a Raspberry Pi's supply voltage. A weak supply or cable is the usual cause of corrupted
- * cards and disappearing radios, and the board detects it.
+ * Checks a Raspberry Pi's supply voltage and temperature. A weak supply or cable is the usual cause of
+ * corrupted cards and disappearing radios, and the board detects it.
  *
  * Source: Raspberry Pi documentation, `vcgencmd get_throttled`.
  */
@@ -8,7 +8,7 @@
 import { bootId, findUndervoltageFlag } from '../../../firmware/service/index.ts';
 import { ok, type Row, warn } from '../row.ts';
 import type { Evidence } from './evidence.ts';
-import type { QueryProgram } from './files.ts';
+import { namesIn, numberOf, type QueryProgram, textOf } from './files.ts';
 
 /** Flags of get_throttled for the present. Shifted left by 16, they mean "since boot". */
 const UNDERVOLTAGE = 1 << 0;
@@ -53,4 +53,32 @@ function ofFlags(flags: number): Row {
 function throttledFlags(ask: QueryProgram): number | null {
   const match = /^throttled=(0x[0-9a-f]+)/i.exec(ask('vcgencmd', ['get_throttled']) ?? '');
   return match ? Number(match[1]) : null;
+}
+
+/** A Raspberry Pi starts to throttle at this temperature. */
+const HOT_CELSIUS = 80;
+const WARM_CELSIUS = 70;
+
+/** Reports the hottest CPU thermal zone. Null if the machine has none. */
+export function temperatureRow(root: string): Row | null {
+  const zones = namesIn(root, 'sys/class/thermal').filter((name) => /^thermal_zone\d+$/.test(name));
+  const degrees = zones
+    .map((name) => `sys/class/thermal/${name}`)
+    .filter((folder) => /cpu|soc|pkg/i.test(textOf(root, `${folder}/type`) ?? ''))
+    .flatMap((folder) => numberOf(root, `${folder}/temp`) ?? []);
+  if (degrees.length === 0) return null;
+  const celsius = Math.max(...degrees) / 1000;
+  const text = `${celsius.toFixed(0)} °C`;
+  if (celsius >= HOT_CELSIUS) {
+    const hint = 'add a heat sink or improve the airflow; heat also damages a nearby battery';
+    return warn('temperature', `${text}: hot enough to throttle the CPU`, hint);
+  }
+  if (celsius >= WARM_CELSIUS) {
+    return warn(
+      'temperature',
+      `${text}: close to the throttling limit of ${HOT_CELSIUS} °C`,
+      'add a heat sink or improve the airflow',
+    );
+  }
+  return ok('temperature', text);
 }

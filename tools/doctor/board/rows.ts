@@ -1,18 +1,17 @@
 /** Runs all checks of the local board. Checks that the machine has no data for are omitted. */
 
 import { execFileSync } from 'node:child_process';
+import { IDENTICAL_ID, type SwarmConfig } from '../../../firmware/config/index.ts';
+import { radioDevice } from '../../../firmware/radio/index.ts';
+import { systemNeedsOf } from '../../shell/system-needs.ts';
 import type { Row } from '../row.ts';
 import { diskRow, rootRow } from './disk.ts';
 import { evidenceRow, readEvidence } from './evidence.ts';
 import type { QueryProgram } from './files.ts';
 import { installedMember, releaseRow, runningRow } from './installed.ts';
-import { consoleRow, memoryRow, watchdogRow } from './kernel.ts';
-import { modelRow } from './model.ts';
-import type { HardwareNeeds } from './needs.ts';
+import { consoleRow, memoryRow, modelRow, timeRow, watchdogRow } from './kernel.ts';
 import { gpioRow, i2cRow, sensorRow } from './pins.ts';
-import { powerRow } from './power.ts';
-import { temperatureRow } from './temperature.ts';
-import { timeRow } from './time.ts';
+import { powerRow, temperatureRow } from './power.ts';
 import { wifiRows } from './wifi.ts';
 
 interface BoardCheckContext {
@@ -65,3 +64,27 @@ export const queryProgram: QueryProgram = (program, args) => {
     return null; // not installed, or not permitted
   }
 };
+
+export interface HardwareNeeds {
+  readonly gpio: boolean;
+  /** The names of hwmon chips. */
+  readonly sensors: readonly string[];
+  /** The serial ports of the radio and the Arduino. */
+  readonly ports: readonly string[];
+}
+
+/** Lists the hardware that a member needs on its own machine. */
+export function hardwareNeeds(config: SwarmConfig | null, id: string | null): HardwareNeeds {
+  if (config === null || id === null) return { gpio: false, sensors: [], ports: [] };
+  const { anonymous, boards, links, roster } = config;
+  const body = boards.get(anonymous && id === IDENTICAL_ID ? roster.robots[0]!.id : id);
+  const sensor = body && systemNeedsOf(body, []).sensor;
+  return {
+    gpio: boards.get(id)?.kind === 'gpio',
+    sensors: sensor ? [sensor] : [],
+    ports: [
+      ...links.flatMap((link) => radioDevice(link)?.path.replaceAll('%id', id) ?? []),
+      ...(body?.kind === 'firmata' ? [body.port] : []),
+    ],
+  };
+}

@@ -4,8 +4,8 @@
  * those of old Nanos and their clones use 57600.
  */
 
+import { FlashError } from '../../shell/flash-error.ts';
 import { type BoardPort, closePort, type OpenBoardPort } from './port.ts';
-import { ProgrammerError } from './programmer-error.ts';
 import { Stk500Client } from './stk500-client.ts';
 
 export interface BootLoader {
@@ -38,7 +38,7 @@ export interface BootLoaderTimeouts {
 }
 
 /**
- * Rejects with ProgrammerError if no boot loader answers or the chip is unsupported, and with a
+ * Rejects with FlashError if no boot loader answers or the chip is unsupported, and with a
  * user-readable error if the port fails.
  */
 export async function connectBootLoader(
@@ -56,7 +56,7 @@ export async function connectBootLoader(
       return { client, baud, chip, room };
     }
   }
-  throw new ProgrammerError('unreachable', silence);
+  throw new FlashError('unreachable', silence);
 }
 
 /** Resets the board and tries to sync. Returns null if no boot loader answers. */
@@ -84,7 +84,7 @@ async function identify(client: Stk500Client, path: string): Promise<string> {
     const { name, fits } = chipOf(signature);
     if (!fits) {
       await client.close();
-      throw new ProgrammerError(
+      throw new FlashError(
         'refused',
         `the board at ${path} has ${name}, but this firmware requires the ATmega328P of an Uno or Nano; nothing was written`,
       );
@@ -97,7 +97,7 @@ async function identify(client: Stk500Client, path: string): Promise<string> {
   }
   const why = client.lost ?? 'timed out';
   await client.close();
-  throw new ProgrammerError(
+  throw new FlashError(
     'unreachable',
     `the boot loader at ${path} stopped responding (${why}); nothing was written. Try again, and ` +
       'replace the USB cable if the error persists',

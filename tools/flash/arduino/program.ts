@@ -6,11 +6,11 @@
  */
 
 import { describe, type Identity } from '../../../hardware/link/identity.ts';
+import { FlashError } from '../../shell/flash-error.ts';
 import { type BootLoader, type BootLoaderTimeouts, connectBootLoader } from './boot-loader.ts';
-import { type Image, PAGE_BYTES } from './image.ts';
 import { type OpenBoardPort, reopening } from './port.ts';
 import { type ProbeResult, probeFirmware } from './probe.ts';
-import { ProgrammerError } from './programmer-error.ts';
+import { type Image, PAGE_BYTES } from './stk500-client.ts';
 
 export type Step = 'look' | 'reach' | 'compare' | 'write' | 'verify' | 'ask';
 
@@ -52,7 +52,7 @@ export interface ProgramResult {
 /** Probe timeout for the new firmware. A boot loader may wait before starting it. */
 const NEW_FIRMWARE_MS = 15_000;
 
-/** Rejects with ProgrammerError, or with a user-readable error if the port fails. */
+/** Rejects with FlashError, or with a user-readable error if the port fails. */
 export async function program(options: ProgramOptions): Promise<ProgramResult> {
   const { path, image, openPort, dryRun, force, onProgress, onFound } = options;
   onProgress('look', 0, 0);
@@ -64,7 +64,7 @@ export async function program(options: ProgramOptions): Promise<ProgramResult> {
   let same = false;
   try {
     if (image.length > bootLoader.room) {
-      throw new ProgrammerError(
+      throw new FlashError(
         'refused',
         `the firmware is too large: ${image.length} bytes, but the board at ${path} has room for ${bootLoader.room}; nothing was written`,
       );
@@ -80,7 +80,7 @@ export async function program(options: ProgramOptions): Promise<ProgramResult> {
     if (!known && !dryRun) {
       // The boot loader would time out during the prompt, so reconnect afterwards.
       await leave(bootLoader);
-      if (!(await options.confirm())) throw new ProgrammerError('refused', unknown(path));
+      if (!(await options.confirm())) throw new FlashError('refused', unknown(path));
       bootLoader = await reach(options, probed);
     }
     if (!dryRun && (!same || force)) {
@@ -157,7 +157,7 @@ async function write({ client }: BootLoader, image: Image, options: ProgramOptio
     try {
       await client.writePage(at, image.subarray(at, at + PAGE_BYTES));
     } catch {
-      throw new ProgrammerError(
+      throw new FlashError(
         'unreachable',
         `the board at ${path} stopped responding after ${at} of ${image.length} bytes were written${because(client.lost)}. The ` +
           'firmware is incomplete, but the boot loader is intact; run the same command again',
@@ -178,7 +178,7 @@ async function verify(
     const page = await pageAt(bootLoader, at, options, 'run the same command again');
     const mismatchAt = differsAt(page, image, at);
     if (mismatchAt === null) continue;
-    throw new ProgrammerError(
+    throw new FlashError(
       'unreachable',
       `verification of the board at ${path} failed at byte ${mismatchAt}. The boot loader is intact; ` +
         'run the same command again, and replace the USB cable or the board if the error persists',
@@ -194,7 +194,7 @@ async function pageAt(
   hint: string,
 ): Promise<Uint8Array> {
   return client.readPage(at).catch(() => {
-    throw new ProgrammerError(
+    throw new FlashError(
       'unreachable',
       `the board at ${path} stopped responding after ${at} of ${image.length} bytes were read${because(client.lost)}; ${hint}`,
     );
@@ -221,7 +221,7 @@ async function ask(options: ProgramOptions): Promise<Identity | null> {
   if (expected === null || identity?.name.replace(/\.(ino|cpp)$/, '') === expected) return identity;
   const says =
     identity === null ? 'does not respond' : `identifies itself as ${describe(identity)}`;
-  throw new ProgrammerError(
+  throw new FlashError(
     'unreachable',
     `the firmware was written to ${path} and verified, but the board ${says} (expected ${expected}); ` +
       'unplug and reconnect the board, then run the same command with --dry-run',

@@ -6,7 +6,7 @@ import {
   settingsDigest,
   sha256,
 } from '../../../firmware/update/index.ts';
-import { type BoardShell, cutOff } from '../../shell/board-shell.ts';
+import { type BoardShell, runAsRoot } from '../../shell/board-shell.ts';
 import type { EtcFile } from '../../shell/tar-stream.ts';
 import type { Versions } from '../../swarm-file/record.ts';
 import type { Facts } from '../board/facts.ts';
@@ -72,8 +72,7 @@ export async function readInstalledVersions(
   etc: Etc,
 ): Promise<InstalledVersions> {
   const args = [...editedFiles(etc).map(({ path }) => path), PROGRAM_LIST];
-  const { stdout, isCut } = await shell.run(CHECKSUMS, { args, asRoot: true });
-  if (isCut) throw cutOff(shell);
+  const { stdout } = await runAsRoot(shell, CHECKSUMS, { args });
   const rows = stdout.split('\n').map((line) => line.split(' '));
   const versionsIn = (slot: string): Map<string, string> =>
     new Map(
@@ -99,8 +98,7 @@ export async function readInstalledVersions(
 }
 
 async function storedSettings(shell: BoardShell, id: string): Promise<LiveSettings | null> {
-  const { stdout, isCut } = await shell.run(STORED_SETTINGS, { args: [id], asRoot: true });
-  if (isCut) throw cutOff(shell);
+  const { stdout } = await runAsRoot(shell, STORED_SETTINGS, { args: [id] });
   try {
     return JSON.parse(stdout).settings ?? null;
   } catch {

@@ -5,7 +5,6 @@ import { formatBytes } from '../../../src/common/format.ts';
 import { WIRE_VERSION } from '../../../src/wire/frame.ts';
 import { describeProgram, type ProgramSummary } from '../program/transfer.ts';
 import type { LocalRelease } from '../release-source.ts';
-import { settingsText } from './apply-settings.ts';
 import { boardChanges, type EtcVersions, hasConfiguration } from './board-change.ts';
 import { checkFit, type Facts, isHealthy, isRunning, radioText } from './facts.ts';
 
@@ -185,4 +184,8 @@ export function wireNotice(
     'versions cannot communicate. Pads stay exclusive, but some robots cannot charge until all boards are updated, so ' +
     'charge them first and flash all boards in one session'
   );
+}
+
+export function settingsText(id: string, { isDryRun }: { readonly isDryRun: boolean }): string {
+  return `${id} ${isDryRun ? 'would apply' : 'applied'} the levels, schedule and names without a restart`;
 }

@@ -6,13 +6,13 @@
  */
 
 import { formatSeconds } from '../../../src/common/format.ts';
+import { pollFor } from '../../cli/polling.ts';
 import { FlashError } from '../../shell/flash-error.ts';
 import { etcTarStream, releaseTar } from '../../shell/tar-stream.ts';
 import type { FlashReporter } from '../context.ts';
 import type { Etc } from '../etc/etc-files.ts';
 import { planProgram } from '../program/transfer.ts';
 import type { LocalRelease } from '../release-source.ts';
-import { applySettings, settingsText } from './apply-settings.ts';
 import { advanceClock } from './board-clock.ts';
 import {
   actionLines,
@@ -21,6 +21,7 @@ import {
   checkBoardPlan,
   type FlashReport,
   plannedReport,
+  settingsText,
 } from './board-plan.ts';
 import type { BoardTarget } from './board-survey.ts';
 import { type Facts, isClockBehind } from './facts.ts';
@@ -99,13 +100,31 @@ async function flashDeployment(
 }
 
 async function flashSettings(request: FlashRequest, files: Etc['files']): Promise<Deployed> {
-  const { id, guard, facts, etc } = request;
+  const { id, guard, facts } = request;
   const { release, deployment } = facts.current!;
   const staging = guard.deploy(release, '--etc', etcTarStream(files));
   const staged = await beforeSwitch(request, release, staging);
-  const health = await applySettings(request, guard, etc, staged);
+  const health = await applySettings(request, staged);
   request.detail(settingsText(id, { isDryRun: false }));
   return { deployment, health };
+}
+
+const ASK_EVERY_MS = 500;
+
+/** Resolves to the member's health once it has confirmed them. Rejects with a FlashError. */
+async function applySettings(
+  { shell, waitMs, guard, etc }: FlashRequest,
+  deployment: number,
+): Promise<Facts['health']> {
+  await guard.apply(deployment);
+  const isApplied = ({ health }: Facts): boolean => health.settings === etc.digest;
+  const facts = await pollFor(() => guard.facts(), isApplied, waitMs, ASK_EVERY_MS);
+  if (isApplied(facts)) return facts.health;
+  throw new FlashError(
+    'time-out',
+    `${shell.shown}: the new settings are installed, but ${etc.id} has not confirmed them; restart it: ` +
+      shell.manualCommand(`sudo systemctl restart roost-${etc.role}`),
+  );
 }
 
 /** Requires the link, even if the previous one was down. The rest must be no worse than before. */

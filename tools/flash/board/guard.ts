@@ -7,6 +7,8 @@
  * removes.
  */
 
+import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 import {
   type BoardShell,
@@ -14,6 +16,7 @@ import {
   cutOff,
   errorSummary,
   type RunOptions,
+  runAsRoot,
 } from '../../shell/board-shell.ts';
 import { FlashError } from '../../shell/flash-error.ts';
 import { etcTar } from '../../shell/tar-stream.ts';
@@ -45,6 +48,14 @@ const MANIFEST = 'cat "$ROOST_ROOT/opt/roost/current/release/manifest.json" 2>/d
 const VERIFY = 'cd "$ROOST_ROOT/opt/roost/current/release" && sha256sum --status -c SHA256SUMS';
 const LEAVE = 'case $1 in /tmp/roost-guard-*) rm -rf "$1" ;; esac';
 
+const FOLDER = join(import.meta.dirname, '../../../firmware/system/guard');
+
+/** Reads the guard shipped with this program, for boards that have none yet. */
+export function shippedGuard(folder: string = FOLDER): GuardFiles {
+  const names = readdirSync(folder).filter((name) => statSync(join(folder, name)).isFile());
+  return new Map(names.map((name) => [name, readFileSync(join(folder, name))]));
+}
+
 export class Guard {
   private readonly shell: BoardShell;
   private readonly own: GuardFiles;
@@ -61,9 +72,8 @@ export class Guard {
    * `own` is the guard to use on a bare board. Rejects with a FlashError if the board is
    * unreachable.
    */
-  static async of(shell: BoardShell, own: GuardFiles): Promise<Guard> {
-    const { stdout, isCut } = await shell.run(IS_INSTALLED, { asRoot: true });
-    if (isCut) throw cutOff(shell);
+  static async of(shell: BoardShell, own: GuardFiles = shippedGuard()): Promise<Guard> {
+    const { stdout } = await runAsRoot(shell, IS_INSTALLED);
     return new Guard(shell, own, stdout.trim() === 'yes');
   }
 

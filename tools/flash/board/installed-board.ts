@@ -1,12 +1,12 @@
 /** Operations on an already flashed board: reading its status, and rolling it back. */
 
-import { setTimeout as sleep } from 'node:timers/promises';
 import { formatDuration } from '../../../src/common/format.ts';
-import { type BoardShell, cutOff, logIndented } from '../../shell/board-shell.ts';
+import { pollFor } from '../../cli/polling.ts';
+import { type BoardShell, logIndented, runAsRoot } from '../../shell/board-shell.ts';
 import { FlashError } from '../../shell/flash-error.ts';
 import { MEMBER_ENV, TRACKED } from '../etc/etc-files.ts';
 import { lockBoard } from './board-lock.ts';
-import { type Facts, healthText } from './facts.ts';
+import { type Facts, healthText, isRunning } from './facts.ts';
 import { Guard, type GuardFiles, type Verdict } from './guard.ts';
 
 /** Read-only. Rejects with a FlashError. */
@@ -26,19 +26,14 @@ export async function readInstalled(
   maxBytes = 2 ** 30,
 ): Promise<string | null> {
   const script = 'cd "$ROOST_ROOT/opt/roost/current/etc" && head -c "$2" -- "$1"';
-  const { code, stdout, isCut } = await shell.run(script, {
-    args: [path, String(maxBytes)],
-    asRoot: true,
-  });
-  if (isCut) throw cutOff(shell);
+  const { code, stdout } = await runAsRoot(shell, script, { args: [path, String(maxBytes)] });
   return code === 0 ? stdout : null;
 }
 
 /** Whether this member, or else any, has saved its state on the board. Rejects with a FlashError. */
 export async function hasState(shell: BoardShell, id = '*'): Promise<boolean> {
   const script = 'find "$ROOST_ROOT/var/lib/roost/" -maxdepth 2 -name "$1.state"';
-  const { stdout, isCut } = await shell.run(script, { args: [id], asRoot: true });
-  if (isCut) throw cutOff(shell);
+  const { stdout } = await runAsRoot(shell, script, { args: [id] });
   return stdout.trim() !== '';
 }
 
@@ -104,16 +99,12 @@ export async function rollBack(request: RollBackRequest): Promise<RolledBack> {
 }
 
 async function awaitRestart(guard: Guard, { shell, id, waitMs }: RollBackRequest): Promise<Facts> {
-  const untilMs = performance.now() + waitMs;
-  for (;;) {
-    const facts = await guard.facts();
-    if (facts.current !== null && facts.health.pid !== undefined) return facts;
-    if (performance.now() > untilMs)
-      throw new FlashError(
-        'time-out',
-        `${shell.shown}: ${id} was rolled back to ${facts.current?.release ?? 'an empty installation'}, but did not start within ` +
-          `${formatDuration(waitMs)}; check its log: ${shell.manualCommand(`sudo journalctl -u roost-${facts.role ?? 'robot'} -n 50`)}`,
-      );
-    await sleep(ASK_EVERY_MS);
-  }
+  const runs = ({ current, health }: Facts): boolean => current !== null && isRunning(health);
+  const facts = await pollFor(() => guard.facts(), runs, waitMs, ASK_EVERY_MS);
+  if (runs(facts)) return facts;
+  throw new FlashError(
+    'time-out',
+    `${shell.shown}: ${id} was rolled back to ${facts.current?.release ?? 'an empty installation'}, but did not start within ` +
+      `${formatDuration(waitMs)}; check its log: ${shell.manualCommand(`sudo journalctl -u roost-${facts.role ?? 'robot'} -n 50`)}`,
+  );
 }

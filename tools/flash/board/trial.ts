@@ -3,9 +3,9 @@
  * autonomously; this code only watches, reconnects if needed, and reports the outcome.
  */
 
-import { setTimeout as sleep } from 'node:timers/promises';
 import { commandFor } from '../../../firmware/index.ts';
 import { formatDuration } from '../../../src/common/format.ts';
+import { pollFor } from '../../cli/polling.ts';
 import { type BoardShell, logIndented } from '../../shell/board-shell.ts';
 import { FlashError } from '../../shell/flash-error.ts';
 import { lastLogLines } from '../../shell/journal.ts';
@@ -15,7 +15,6 @@ import type { Guard, Verdict } from './guard.ts';
 
 /** How long to keep polling for the verdict after the trial's time is up. */
 const VERDICT_GRACE_MS = 60_000;
-const ASK_EVERY_MS = 1000;
 /** The guard's reason when the radio reaches no peer. */
 const NO_PEERS = /no other swarm member is reachable/;
 const CHANGED_LINK =
@@ -103,7 +102,6 @@ async function watch(
   const state =
     `the board has started deployment ${deployment} and will keep it or roll it back automatically. Check the result with ` +
     commandFor('flash', id, '--status');
-  let answer: Verdict = { end: 'trial' };
   try {
     const ran = await guard.try(deployment, {
       waitMs,
@@ -111,15 +109,12 @@ async function watch(
       onLine: (line) => logIndented(detail, line),
     });
     if (ran.isCut) log(cutNotice(shell.shown));
-    for (;;) {
-      answer = await guard.result().catch((error: unknown) => {
-        const isAway = error instanceof FlashError && error.kind === 'unreachable';
-        if (isAway) return { end: 'trial' } as const;
+    const read = (): Promise<Verdict> =>
+      guard.result().catch((error: unknown) => {
+        if (error instanceof FlashError && error.kind === 'unreachable') return { end: 'trial' };
         throw error;
       });
-      if (answer.end !== 'trial' || performance.now() > untilMs) return answer;
-      await sleep(ASK_EVERY_MS);
-    }
+    return await pollFor(read, ({ end }) => end !== 'trial', untilMs - performance.now());
   } catch (error) {
     if (!(error instanceof FlashError)) throw error;
     throw new FlashError(error.kind, `${error.message}; ${state}`, { cause: error });

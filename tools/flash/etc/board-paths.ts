@@ -7,15 +7,17 @@
  */
 
 import { basename, isAbsolute, posix, relative, resolve, sep } from 'node:path';
-import { Document, isAlias, isMap, isNode, isSeq, type Node, parseDocument } from 'yaml';
+import { Document, parseDocument, stringify } from 'yaml';
 import {
   applySettings,
   batteryPaths,
   type Path,
   startsWith,
+  valueAt,
 } from '../../../firmware/config/index.ts';
+import { Editor } from '../../swarm-file/editor.ts';
 import { type SwarmFile, textOf, writtenSettings } from '../../swarm-file/swarm-file.ts';
-import { textWithoutBatteries, withoutBatteries } from './without-batteries.ts';
+import { spanAt, spliced } from '../../swarm-file/yaml-text.ts';
 
 interface BoardPath {
   /** As written in the swarm file. May contain `%id`. */
@@ -77,18 +79,16 @@ export interface Change {
 export function changedText(file: SwarmFile, changes: readonly Change[]): string {
   const removed = changes.filter(({ to }) => to === undefined);
   const text = textWith(file, removed);
-  const document = parseDocument(text);
   const splices = new Map<number, { readonly end: number; readonly to: string }>();
   for (const { path, to } of changes) {
     if (to === undefined) continue;
-    const node = nodeAt(document, path);
-    if (!node?.range) throw new Error(`${file.config}: setting ${path.join('.')} not found`);
-    splices.set(node.range[0], { end: endOf(node), to: JSON.stringify(to) });
+    const span = spanAt(text, path);
+    if (span === null) throw new Error(`${file.config}: setting ${path.join('.')} not found`);
+    splices.set(span[0], { end: span[1], to: JSON.stringify(to) });
   }
-  let changed = text;
-  for (const [start, { end, to }] of [...splices].sort(([a], [b]) => b - a))
-    changed = changed.slice(0, start) + to + changed.slice(end);
-  return changed;
+  return [...splices]
+    .sort(([a], [b]) => b - a)
+    .reduce((changed, [start, { end, to }]) => spliced(changed, [start, end], to), text);
 }
 
 /** Serializes a swarm file that has no source text, such as one zone of a multi-zone file. */
@@ -116,20 +116,20 @@ function textWith(file: SwarmFile, removed: readonly Change[]): string {
   return String(document);
 }
 
-function nodeAt(document: Document, path: Path): Node | null {
-  let node: unknown = document.contents;
-  for (const part of path) {
-    const at = isAlias(node) ? node.resolve(document) : node;
-    if (isMap(at)) node = at.items.find(({ key }) => String(key) === String(part))?.value;
-    else if (isSeq(at)) node = at.items[Number(part)];
-    else return null;
-  }
-  return isNode(node) ? node : null;
+type Settings = Record<string, unknown>;
+
+/** A board's copy omits `battery`, whose changes would restart the member. It gets measured values only. */
+export function withoutBatteries(zone: Settings): Settings {
+  const copy = structuredClone(zone);
+  for (const path of batteryPaths(zone))
+    delete (valueAt(copy, path.slice(0, -1)) as Settings).battery;
+  return copy;
 }
 
-/** A block mapping ends with its last value. The newline after it belongs to what follows. */
-function endOf(node: Node): number {
-  if (!isMap(node) || node.flow) return node.range![1];
-  const last = node.items.at(-1)?.value;
-  return isNode(last) ? endOf(last) : node.range![1];
+/** Keeps every other byte, so that adding the setting to a deployed file changes no board. */
+export function textWithoutBatteries(text: string, zone: Settings): string {
+  if (batteryPaths(zone).length === 0) return text;
+  const editor = new Editor('', text);
+  if (editor.remove(batteryPaths(zone))) return editor.text;
+  return stringify(withoutBatteries(zone), { aliasDuplicateObjects: false });
 }

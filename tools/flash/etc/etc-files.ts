@@ -35,8 +35,7 @@ import {
 } from '../../../firmware/radio/index.ts';
 import { withoutLiveSettings } from '../../../firmware/update/index.ts';
 import { hasController, isRobot, type MemberIndex, memberId } from '../../../src/protocol/index.ts';
-import { usesHub } from '../../broker/hub-settings.ts';
-import { brokerUrlsOf } from '../../broker/urls.ts';
+import { brokerUrlsOf, usesHub } from '../../broker/hub-settings.ts';
 import { bridgeFiles } from '../../hub/bridge/plan.ts';
 import { boardLockText } from '../../members/plan.ts';
 import { type MemberHost, mdnsHostname } from '../../shell/host-names.ts';

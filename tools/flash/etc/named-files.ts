@@ -30,9 +30,8 @@ import {
 import { TOKENS_FILE, tokensPath, usesHub } from '../../broker/hub-settings.ts';
 import type { EtcFile } from '../../shell/tar-stream.ts';
 import type { SwarmFile } from '../../swarm-file/swarm-file.ts';
-import { BoardPaths, type Change, changedText, newText } from './board-paths.ts';
+import { BoardPaths, type Change, changedText, newText, withoutBatteries } from './board-paths.ts';
 import { boardKey } from './member-key.ts';
-import { withoutBatteries } from './without-batteries.ts';
 
 /** The board's file for a key that the administrator takes from the environment. */
 const KEY_FILE = 'swarm.key';

@@ -8,10 +8,10 @@ import {
   CONFINED_DATA,
   CONFINED_FOLDER,
 } from '../../hub/broker-files.ts';
-import { type BoardShell, errorSummary } from '../../shell/board-shell.ts';
+import { type BoardShell, errorSummary, runAsRoot } from '../../shell/board-shell.ts';
 import { FlashError } from '../../shell/flash-error.ts';
 import { type EtcFile, etcTar } from '../../shell/tar-stream.ts';
-import { LIST_EDITS, runAsRoot } from './survey.ts';
+import { LIST_EDITS } from './survey.ts';
 
 /** The scripts finish even if the connection breaks. */
 const PROLOGUE = `trap "" HUP PIPE

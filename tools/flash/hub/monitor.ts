@@ -11,18 +11,29 @@ import { hostAndPort, TOKENS_FILE } from '../../broker/hub-settings.ts';
 import { BRIDGE_FILE } from '../../hub/bridge/plan.ts';
 import { CERTIFICATE_FILE, fingerprintOf } from '../../hub/monitor-files.ts';
 import { qrPicture } from '../../keys/qr.ts';
-import type { BoardShell } from '../../shell/board-shell.ts';
+import { type BoardShell, runAsRoot } from '../../shell/board-shell.ts';
 import { FlashError } from '../../shell/flash-error.ts';
 import type { PreservedSettings } from '../board/facts.ts';
 import { readInstalled } from '../board/installed-board.ts';
-import {
-  MONITOR_PORT,
-  monitorOption,
-  NEW_MONITOR_OPTIONS,
-  networkAddress,
-} from '../board/monitor-address.ts';
 import { MEMBER_ENV } from '../etc/etc-files.ts';
-import { runAsRoot, runBash } from './survey.ts';
+import { runBash } from './survey.ts';
+
+/** The options of a newly enabled monitor. A board has no screen, so its page is for the network. */
+export const NEW_MONITOR_OPTIONS = '--host 0.0.0.0';
+export const MONITOR_PORT = 8080;
+
+/** The address at which SSH reached the board, then all of its addresses. */
+const ADDRESSES = 'set -- $SSH_CONNECTION; echo $3 $(hostname -I)';
+
+/** An IPv4 address, because many phones cannot resolve `.local` names. Null if there is none. */
+export async function networkAddress(shell: BoardShell): Promise<string | null> {
+  const addresses = (await shell.run(ADDRESSES)).stdout.match(/\b\d+(\.\d+){3}\b/g) ?? [];
+  return addresses.find((address) => !isLoopbackHost(address)) ?? null;
+}
+
+export function monitorOption(options: string, name: string): string | undefined {
+  return [...options.matchAll(new RegExp(`--${name}[= ]+([^\\s"']+)`, 'g'))].at(-1)?.[1];
+}
 
 /** Options that the owner has set on the board are kept, so a private monitor stays private. */
 export function hubMonitor(

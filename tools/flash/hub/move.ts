@@ -4,7 +4,6 @@ import { accessSync, constants, readFileSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import {
   configError,
-  parseSource,
   type SwarmConfig,
   withHubDefaults,
   withoutSecrets,
@@ -17,8 +16,9 @@ import {
   type Settings,
   usesHub,
 } from '../../broker/hub-settings.ts';
-import { flowText, withSetting } from '../../swarm-file/append-entry.ts';
+import { Editor } from '../../swarm-file/editor.ts';
 import { allZones, type SwarmFile, textOf, writtenSettings } from '../../swarm-file/swarm-file.ts';
+import { flowText } from '../../swarm-file/yaml-text.ts';
 
 export interface Move {
   /** The new text of the swarm file. */
@@ -76,7 +76,7 @@ function moveWith(request: MoveRequest): Move {
   const overrides = Object.values(written.zones ?? {}).flatMap((zone) => Object.keys(zone ?? {}));
   if (overrides.some((key) => ['radio', 'telemetry', 'broker', 'signedCommands'].includes(key)))
     throw refuse('its zones have separate broker settings');
-  const text = editedText(file, written, changes);
+  const text = editedText(file, changes);
   if (text === null) throw refuse('the file is read-only, or its YAML cannot be edited safely');
   const zones = allZones({ ...file, text });
   if (!zones.every((zone) => usesHub(zone) && zone.telemetry!.urls[0] === request.resolvedUrl))
@@ -84,16 +84,14 @@ function moveWith(request: MoveRequest): Move {
   return { text, lines, zones };
 }
 
-function editedText(file: SwarmFile, written: Settings, changes: Settings): string | null {
-  const path = file.config;
+function editedText(file: SwarmFile, changes: Settings): string | null {
   try {
-    accessSync(path, constants.W_OK);
-    let text = textOf(file).replaceAll('\r\n', '\n');
-    for (const [key, value] of Object.entries(changes)) text = withSetting(text, key, value);
-    if (!isDeepStrictEqual(parseSource(text, path).value, { ...written, ...changes })) return null;
-    return readFileSync(path).includes('\r\n') ? text.replaceAll('\n', '\r\n') : text;
+    accessSync(file.config, constants.W_OK);
   } catch {
-    // An alias, for example, may have lost its anchor.
     return null;
   }
+  const editor = new Editor(file.config, textOf(file).replaceAll('\r\n', '\n'));
+  if (!Object.entries(changes).every(([key, value]) => editor.set([key], value))) return null;
+  const { text } = editor;
+  return readFileSync(file.config).includes('\r\n') ? text.replaceAll('\n', '\r\n') : text;
 }

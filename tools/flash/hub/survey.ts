@@ -7,8 +7,8 @@ import { BROKER_UNIT } from '../../hub/broker-files.ts';
 import {
   type BoardShell,
   type CommandResult,
-  cutOff,
   type RunOptions,
+  runAsRoot,
 } from '../../shell/board-shell.ts';
 
 /** Where owners who set up a broker by hand have opened it to anonymous clients. */
@@ -54,17 +54,6 @@ echo listening $(cat /proc/net/tcp /proc/net/tcp6 | sed -n "s/.*:\\(....\\) 0*:0
 echo edited $(${LIST_EDITS})
 echo accounts $(cut -d : -f 1 "$folder/roost.passwd")
 ! systemctl is-active -q ${BROKER_UNIT} || grep "^listener " "$folder/mosquitto.conf"`;
-
-/** Rejects with a FlashError if the connection breaks. */
-export async function runAsRoot(
-  shell: BoardShell,
-  script: string,
-  options: RunOptions = {},
-): Promise<CommandResult> {
-  const result = await shell.run(script, { ...options, asRoot: true });
-  if (result.isCut) throw cutOff(shell);
-  return result;
-}
 
 export async function surveyHub(shell: BoardShell, hosts: readonly string[]): Promise<HubFacts> {
   const { stdout } = await runAsRoot(shell, SURVEY, { args: [...new Set(hosts)] });

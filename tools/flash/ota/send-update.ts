@@ -3,16 +3,8 @@
  * finding the member to its board's verdict.
  */
 
-import type { KeyObject } from 'node:crypto';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { ConfigError } from '../../../firmware/index.ts';
-import {
-  type BrokerCredentials,
-  type BrokerUrls,
-  type LinkTiming,
-  raiseSizeLimit,
-} from '../../../firmware/mqtt/index.ts';
-import type { TopicOwner } from '../../../firmware/telemetry/index.ts';
+import { raiseSizeLimit } from '../../../firmware/mqtt/index.ts';
 import {
   CHUNK_BYTES,
   CHUNK_OVERHEAD_BYTES,
@@ -33,44 +25,10 @@ import {
   type UpdateBoard,
 } from '../../../firmware/update/index.ts';
 import { FlashError } from '../../shell/flash-error.ts';
-import type { LocalRelease } from '../release-source.ts';
-import { requireSupported } from '../supported.ts';
-import { type LocalProgram, localProgram } from './local-program.ts';
-import { orderOf, Sender } from './sender.ts';
-import { openUpdateConnection, type UpdateConnection } from './update-connection.ts';
+import { type LocalRelease, requireSupported } from '../release-source.ts';
+import { type LocalProgram, localProgram, orderOf, Sender } from './sender.ts';
+import { type SendUpdateOptions, UpdateConnection } from './update-connection.ts';
 
-export interface SendUpdateOptions {
-  readonly url: BrokerUrls;
-  /** The administrator's broker credentials. */
-  readonly credentials: BrokerCredentials;
-  readonly owner: TopicOwner;
-  readonly key: KeyObject;
-  /**
-   * How long the new release has to become healthy. The guard enforces this; here it only extends
-   * the wait.
-   */
-  readonly waitMs: number;
-  readonly signal: AbortSignal;
-  log(line: string): void;
-  onBytes(bytes: number, totalBytes: number): void;
-  /** Overrides for tests. */
-  readonly timing?: Partial<typeof DEFAULT_TIMING> & { readonly link?: LinkTiming };
-}
-
-const DEFAULT_TIMING = {
-  /** For connecting to the broker. */
-  connectMs: 10_000,
-  /** For the member's retained messages to arrive. */
-  presentMs: 3000,
-  /** For the member to answer an order, which is repeated every `repeatMs`. */
-  answerMs: 20_000,
-  repeatMs: 2000,
-  /** The longest silence from the member or the broker during the transfer. */
-  silenceMs: 90_000,
-  /** For the guard to verify and unpack the release, and for the member to restart. */
-  guardMs: 300_000,
-};
-const POLL_INTERVAL_MS = 50;
 const FLASH_DIRECTLY = 'flash the board over SSH or with an SD card';
 
 export interface UpdateOutcome {
@@ -104,7 +62,7 @@ interface UpdateRequest extends SendUpdateOptions {
 
 /** Rejects with a FlashError. Settings come last, because only the new release may accept them. */
 export async function sendUpdate(request: UpdateRequest): Promise<UpdateOutcome> {
-  await using connection = await connect(request);
+  await using connection = new UpdateConnection(request);
   const outcome = await sendFiles(connection, request);
   const { settings, key, owner, dryRun } = request;
   const running = outcome.board.settings;
@@ -112,9 +70,7 @@ export async function sendUpdate(request: UpdateRequest): Promise<UpdateOutcome>
   if (hasNewSettings && !dryRun) {
     const serial = Math.max(Date.now(), running.serial + 1);
     const { id, text } = signSettings({ stamp: running.stamp, serial, settings }, key);
-    const answer = await sendUntilAnswered(connection, request, 'order', text, (progress) =>
-      progress.order === id ? progress : null,
-    );
+    const answer = await connection.request('order', text, ({ order }) => order === id);
     throwUnlessGood(answer, owner.id);
   }
   return { ...outcome, hasNewSettings };
@@ -132,7 +88,7 @@ async function sendFiles(
   request: UpdateRequest,
 ): Promise<FilesOutcome> {
   const { owner, dryRun, warn } = request;
-  let board = await awaitBoardInfo(connection, request);
+  const board = await connection.awaitBoard();
   const hasProgram = (board.program ?? null) !== null;
   let { program: given } = request;
   if (given instanceof ConfigError) {
@@ -144,41 +100,28 @@ async function sendFiles(
   const release = await request.release(knownArch(board, owner.id));
   requireSupported(owner.id, [board.release, release.id]);
   refuseEarly(release, board, request);
-  let verdict: UpdateOutcome['verdict'] = 'unchanged';
-  let bytes = 0;
-  const outcome = (): FilesOutcome => ({
-    verdict,
+  const unchanged = {
+    verdict: 'unchanged',
     release: release.id,
-    bytes,
+    bytes: 0,
     program: program.id,
     board,
-  });
-  const send = async (sent?: LocalProgram): Promise<void> => {
-    if (dryRun) {
-      verdict = 'planned';
-      return;
-    }
-    bytes += await sendOrder(connection, request, release, sent);
-    verdict = 'good';
-    // The restarted member describes its board before it reports the verdict.
-    board = connection.board ?? board;
-  };
-
+  } as const;
   const obstacle = programObstacle(board, program, request);
   if (obstacle !== null && !hasProgram) {
     warn(skippedProgramText(owner.id, obstacle));
-    return { ...outcome(), program: null };
+    return { ...unchanged, program: null };
   }
   if (obstacle !== null) {
-    const details = { release: board.release, bytes };
+    const details = { release: board.release, bytes: 0 };
     throw new FlashError('refused', withheldProgramText(obstacle), { details });
   }
-  if (program.id === (board.program ?? null)) {
-    if (board.release !== release.id) await send();
-    return outcome();
-  }
-  await send(program);
-  return outcome();
+  const isNewProgram = program.id !== (board.program ?? null);
+  if (!isNewProgram && board.release === release.id) return unchanged;
+  if (dryRun) return { ...unchanged, verdict: 'planned' };
+  const bytes = await sendOrder(connection, request, release, isNewProgram ? program : undefined);
+  // The restarted member describes its board before it reports the verdict.
+  return { ...unchanged, verdict: 'good', bytes, board: connection.board ?? board };
 }
 
 /** Why the board cannot run the administrator's program, or null if it can or there is none. */
@@ -210,8 +153,10 @@ async function sendOrder(
   connection.onWant = (payload) => sender.handleWant(payload);
   try {
     request.log(`sending ${describeUpdate(release.id, program?.id ?? null)} to ${owner.id}`);
-    const first = await sendUntilAnswered(connection, request, 'order', order.text, (progress) =>
-      progress.order === order.id ? progress : null,
+    const first = await connection.request(
+      'order',
+      order.text,
+      (heard) => heard.order === order.id,
     );
     return await followProgress(connection, request, order, first);
   } finally {
@@ -248,8 +193,8 @@ export function describeUpdate(release: string, program: string | null): string 
  */
 export async function abortUpdate(options: SendUpdateOptions): Promise<string> {
   const { owner, key } = options;
-  await using connection = await connect(options);
-  await awaitBoardInfo(connection, options);
+  await using connection = new UpdateConnection(options);
+  await connection.awaitBoard();
   const { progress } = connection;
   if (progress === null || progress.order === null || FINAL_PHASES.includes(progress.phase)) {
     throw new FlashError('refused', `no update is in progress on ${owner.id}`);
@@ -262,12 +207,10 @@ export async function abortUpdate(options: SendUpdateOptions): Promise<string> {
     );
   if (progress.phase !== 'receiving') throw tooLate();
   const abort = { schemaVersion: 1, swarm: owner.swarm, member: owner.id, abort: id } as const;
-  const last = await sendUntilAnswered(
-    connection,
-    options,
+  const last = await connection.request(
     'abort',
     signAbort(abort, key).text,
-    (heard) => (heard.order === id && heard.phase !== 'receiving' ? heard : null),
+    (heard) => heard.order === id && heard.phase !== 'receiving',
   );
   if (last.phase !== 'aborted') throw tooLate();
   return last.release ?? '';
@@ -275,54 +218,8 @@ export async function abortUpdate(options: SendUpdateOptions): Promise<string> {
 
 /** Changes nothing. Rejects with a FlashError unless the member is online and accepts updates. */
 export async function readBoardInfo(options: SendUpdateOptions): Promise<UpdateBoard> {
-  await using connection = await connect(options);
-  return await awaitBoardInfo(connection, options);
-}
-
-async function connect(options: SendUpdateOptions): Promise<UpdateConnection> {
-  const { url, credentials, owner, timing } = options;
-  const connection = openUpdateConnection({ url, credentials, owner, timing: timing?.link });
-  const { connectMs } = { ...DEFAULT_TIMING, ...timing };
-  const endMs = performance.now() + connectMs;
-  let hasTriedAll = false;
-  void connection.triedAllNodes().then(() => {
-    hasTriedAll = true;
-  });
-  await eventually(options, Number.POSITIVE_INFINITY, () => hasTriedAll);
-  const isUp = await eventually(options, endMs - performance.now(), () => connection.isUp);
-  if (isUp) return connection;
-  await connection.close();
-  throw new FlashError('unreachable', connection.downReason ?? 'the broker is not responding');
-}
-
-/** Reads the member's retained messages. Throws unless it is online and accepts updates. */
-async function awaitBoardInfo(
-  connection: UpdateConnection,
-  options: SendUpdateOptions,
-): Promise<UpdateBoard> {
-  const { id } = options.owner;
-  const { presentMs } = { ...DEFAULT_TIMING, ...options.timing };
-  await eventually(
-    options,
-    presentMs,
-    () => connection.availability === 'online' && connection.board !== null,
-  );
-  const { availability, board } = connection;
-  if (availability === null) {
-    throw new FlashError(
-      'unreachable',
-      `the broker has no status for ${id}; either ${id} has never connected, or your broker user cannot read its topics`,
-    );
-  }
-  if (availability !== 'online') {
-    throw new FlashError('unreachable', offlineText(id));
-  }
-  if (board !== null) return board;
-  throw new FlashError(
-    'refused',
-    `${id} does not accept updates over MQTT; add update.publicKey to the swarm file, allow the update topics on the broker ` +
-      '(see docs/reference/without-hub.md), and flash the board over SSH once',
-  );
+  await using connection = new UpdateConnection(options);
+  return await connection.awaitBoard();
 }
 
 function knownArch({ arch }: UpdateBoard, id: string): Manifest['arch'] {
@@ -351,33 +248,6 @@ function refuseEarly(release: LocalRelease, board: UpdateBoard, options: SendUpd
   );
 }
 
-/** Publishes `text` repeatedly until the member answers. */
-async function sendUntilAnswered(
-  connection: UpdateConnection,
-  options: SendUpdateOptions,
-  topic: 'order' | 'abort',
-  text: string,
-  answerOf: (progress: Progress) => Progress | null,
-): Promise<Progress> {
-  const { answerMs, repeatMs } = { ...DEFAULT_TIMING, ...options.timing };
-  let answer: Progress | null = null;
-  connection.onProgress = (progress) => {
-    answer ??= answerOf(progress);
-  };
-  const endMs = performance.now() + answerMs;
-  while (performance.now() < endMs && answer === null) {
-    connection.publish(topic, Buffer.from(text));
-    await eventually(options, repeatMs, () => answer !== null);
-  }
-  if (answer !== null) return answer;
-  const { id } = options.owner;
-  throw new FlashError(
-    'time-out',
-    `${id} did not respond to the update request; check that it was started with update.publicKey in its swarm file, and ` +
-      'that the broker lets it read the update topics (see docs/reference/without-hub.md)',
-  );
-}
-
 async function followProgress(
   connection: UpdateConnection,
   options: SendUpdateOptions,
@@ -385,7 +255,7 @@ async function followProgress(
   first: Progress,
 ): Promise<number> {
   const { owner, log, onBytes, waitMs } = options;
-  const { silenceMs, guardMs } = { ...DEFAULT_TIMING, ...options.timing };
+  const { silenceMs, guardMs } = connection.timing;
   let progress = first;
   let other: string | null = null;
   let handedMs: number | null = null;
@@ -417,11 +287,10 @@ async function followProgress(
     }
     const nowMs = performance.now();
     if (handedMs === null && nowMs - connection.heardMs > silenceMs) {
-      const problem = connection.isUp
-        ? `${owner.id} stopped responding`
-        : (connection.downReason ?? '');
+      const { isUp, downReason } = connection.link;
+      const problem = isUp ? `${owner.id} stopped responding` : (downReason ?? '');
       const hint = 'run the same command again to resume the transfer';
-      throw new FlashError(connection.isUp ? 'time-out' : 'unreachable', `${problem}; ${hint}`);
+      throw new FlashError(isUp ? 'time-out' : 'unreachable', `${problem}; ${hint}`);
     }
     if (handedMs !== null && nowMs - handedMs > guardMs + waitMs) {
       throw new FlashError(
@@ -429,7 +298,7 @@ async function followProgress(
         `timed out waiting for the update result from ${owner.id}; the board rolls back automatically if the health check fails`,
       );
     }
-    await pause(options);
+    await connection.pause();
   }
 }
 
@@ -443,23 +312,14 @@ export function throwUnlessGood(
   id: string,
 ): void {
   const why = message ?? 'no reason given';
-  const details = { bytes, totalBytes };
-  if (phase === 'refused') {
-    throw new FlashError(
-      'refused',
-      `${id} rejected the update: ${why}; it is still running the previous version`,
-      { details },
-    );
-  }
-  if (phase === 'rolled-back') {
-    const text = `${id} failed its health check and rolled back to the previous version: ${why}`;
-    throw new FlashError('rolled-back', text, { details });
-  }
-  if (phase === 'aborted') {
-    throw new FlashError('refused', `the update of ${id} was canceled by another client`, {
-      details,
-    });
-  }
+  const refuse = (kind: FlashError['kind'], text: string): never => {
+    throw new FlashError(kind, text, { details: { bytes, totalBytes } });
+  };
+  if (phase === 'refused')
+    refuse(phase, `${id} rejected the update: ${why}; it is still running the previous version`);
+  if (phase === 'rolled-back')
+    refuse(phase, `${id} failed its health check and rolled back to the previous version: ${why}`);
+  if (phase === 'aborted') refuse('refused', `the update of ${id} was canceled by another client`);
 }
 
 /** Messages for the intermediate phases. The command reports the final one. */
@@ -467,10 +327,6 @@ export function describePhase(phase: Phase, { program }: Pick<Order, 'program'>)
   if (phase === 'checking') return 'download complete; verifying the update';
   if (phase !== 'trial') return null;
   return `starting the new ${program === undefined ? 'release' : 'program'} and running the health check`;
-}
-
-export function offlineText(id: string): string {
-  return `${id} is offline; start it, or flash it over SSH`;
 }
 
 export function smallerChunksText(limit: number): string {
@@ -489,29 +345,5 @@ export function otherCommandText(id: string): string {
   return (
     `the swarm file on ${id} starts a different command than yours, ` +
     `and cannot be updated over MQTT; ${FLASH_DIRECTLY}`
-  );
-}
-
-/** Resolves to whether `condition` became true in time. Rejects on Ctrl-C. */
-async function eventually(
-  options: SendUpdateOptions,
-  withinMs: number,
-  condition: () => boolean,
-): Promise<boolean> {
-  const endMs = performance.now() + withinMs;
-  while (!condition()) {
-    if (performance.now() >= endMs) return false;
-    await pause(options);
-  }
-  return true;
-}
-
-async function pause({ signal, owner }: SendUpdateOptions): Promise<void> {
-  await sleep(POLL_INTERVAL_MS);
-  if (!signal.aborted) return;
-  throw new FlashError(
-    'interrupted',
-    `interrupted. Run the same command again to resume, or add --abort to cancel the update. If ${owner.id} ` +
-      'has already received all files, it installs them anyway',
   );
 }

@@ -9,22 +9,56 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import {
   CHUNK_BYTES,
+  type FileList,
   type Order,
   type Range,
   readWant,
   type SignedText,
   SUMS_FILE,
   sealChunk,
+  sha256,
   signOrder,
 } from '../../../firmware/update/index.ts';
+import { byPath } from '../../release/sums.ts';
+import { type ProgramFile, programList, programVersion } from '../program/program-files.ts';
 import type { LocalRelease } from '../release-source.ts';
-import type { LocalProgram } from './local-program.ts';
 
 /** One day: long enough for the slowest link, and short enough to limit a leaked order. */
 const ORDER_VALIDITY_MS = 24 * 3600 * 1000;
 /** Queue limit, above what a well-behaved member requests. Dropped ranges are requested again. */
 const MAX_QUEUED_RANGES = 512;
 const FULL_MS = 20;
+
+export interface LocalProgram {
+  /** The version that a board with this program reports; null if there are no files. */
+  readonly id: string | null;
+  readonly ordered: FileList;
+  /** The files and their list, by hash. Held in memory, so that an edit cannot spoil a transfer. */
+  readonly contents: ReadonlyMap<string, Buffer>;
+}
+
+/** The programs of several members share the `pool` of contents, so that each is held only once. */
+export function localProgram(
+  files: readonly ProgramFile[],
+  pool = new Map<string, Buffer>(),
+): LocalProgram {
+  const list = programList(files);
+  const contents = files.toSorted((a, b) => byPath(a.path, b.path)).map(({ content }) => content);
+  const pooled = (content: Buffer): [string, Buffer] => {
+    const hash = sha256(content);
+    if (!pool.has(hash)) pool.set(hash, content);
+    return [hash, pool.get(hash)!];
+  };
+  return {
+    id: programVersion(files),
+    ordered: {
+      sums: sha256(list),
+      sumsBytes: list.length,
+      sizes: contents.map(({ length }) => length),
+    },
+    contents: new Map([list, ...contents].map(pooled)),
+  };
+}
 
 interface OrderFor {
   readonly swarm: string;

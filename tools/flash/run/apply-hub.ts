@@ -7,7 +7,6 @@ import { discardHubSecrets, renewHubCertificates } from '../../hub/secrets.ts';
 import type { BoardShell } from '../../shell/board-shell.ts';
 import { FlashError } from '../../shell/flash-error.ts';
 import { advanceClock } from '../board/board-clock.ts';
-import { networkAddress } from '../board/monitor-address.ts';
 import type { FlashReporter } from '../context.ts';
 import { applyBroker, installMosquitto, removeBroker } from '../hub/broker-service.ts';
 import {
@@ -15,6 +14,7 @@ import {
   bridgeStatus,
   type MonitorPage,
   monitorPage,
+  networkAddress,
   startMonitor,
 } from '../hub/monitor.ts';
 import { ANONYMOUS_FILE, acceptsAnonymous, canReach } from '../hub/survey.ts';

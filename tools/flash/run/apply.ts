@@ -22,14 +22,13 @@ import { type MonitorPage, monitorPage, pageLines, startMonitor } from '../hub/m
 import { applyHubStep } from './apply-hub.ts';
 import { readBoard } from './connections.ts';
 import { keptSettings } from './hub-survey.ts';
-import { checkFiles, reportFiles, type ZoneTarget } from './load.ts';
+import { checkFiles, keepSecrets, reportFiles, type ZoneTarget } from './load.ts';
 import { lockOut } from './lock-out.ts';
 import { etcOf } from './member-etc.ts';
 import { updateMembers } from './members.ts';
 import { isRenamed } from './moving-pads.ts';
 import { withProgress } from './progress.ts';
 import { rollOut } from './rollout.ts';
-import { keepSecrets } from './secrets.ts';
 import type { InZone, Step } from './steps.ts';
 import type { OpenZone, Session, Surveyed } from './survey.ts';
 

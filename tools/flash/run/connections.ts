@@ -1,16 +1,13 @@
 /** The shells and locks of a run. They last until its end, so no board asks for a password twice. */
 
-import { setTimeout as sleep } from 'node:timers/promises';
+import { pollFor } from '../../cli/polling.ts';
 import type { BoardShell } from '../../shell/board-shell.ts';
 import { type BoardLock, lockBoard } from '../board/board-lock.ts';
 import { type ConnectedBoard, Guard } from '../board/guard.ts';
-import { shippedGuard } from '../board/guard-files.ts';
 import type { ShellRun } from '../context.ts';
 import { withUnavailable } from './progress.ts';
 
 type ConnectionRun = Pick<ShellRun, 'options' | 'reporter' | 'open'>;
-
-const ASK_EVERY_MS = 1000;
 
 /** The methods reject with a FlashError. */
 export class Connections implements AsyncDisposable {
@@ -51,16 +48,15 @@ export class Connections implements AsyncDisposable {
   private async reachOne(id: string): Promise<ConnectedBoard> {
     const { all, dryRun, waitMs } = this.run.options;
     if (!dryRun && !this.locks.has(id)) this.locks.set(id, await lockBoard(await this.shell(id)));
-    let board = await readBoard({ id, shell: await this.shell(id) });
+    const board = await readBoard({ id, shell: await this.shell(id) });
     if (!all || board.facts.trial === null) return board;
     // A board finishes the health check of an interrupted run automatically.
     this.run.reporter.log(`waiting for ${id} to finish an earlier health check`);
-    const untilMs = performance.now() + waitMs;
-    while (board.facts.trial !== null && performance.now() < untilMs) {
-      await sleep(ASK_EVERY_MS);
-      board = await readBoard(board);
-    }
-    return board;
+    return pollFor(
+      () => readBoard(board),
+      ({ facts }) => facts.trial === null,
+      waitMs,
+    );
   }
 }
 
@@ -68,6 +64,6 @@ export async function readBoard({
   id,
   shell,
 }: Pick<ConnectedBoard, 'id' | 'shell'>): Promise<ConnectedBoard> {
-  const guard = await Guard.of(shell, shippedGuard());
+  const guard = await Guard.of(shell);
   return { id, shell, guard, facts: await guard.facts(), atMs: Date.now() };
 }

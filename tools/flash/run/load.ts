@@ -1,16 +1,24 @@
 /** Selects the boards of a run, and checks their local files before any board is contacted. */
 
-import { findMember, type SwarmConfig } from '../../../firmware/config/index.ts';
-import { usesHub } from '../../broker/hub-settings.ts';
-import type { NewSecrets } from '../../hub/secrets.ts';
+import { dirname } from 'node:path';
+import {
+  configError,
+  findMember,
+  type SwarmConfig,
+  shownPath,
+} from '../../../firmware/config/index.ts';
+import { swarmCommand } from '../../../firmware/index.ts';
+import { MONITOR_USER } from '../../../firmware/mqtt/index.ts';
+import { TOKENS_FILE, usesHub } from '../../broker/hub-settings.ts';
+import { type NewSecrets, passwordPath } from '../../hub/secrets.ts';
+import { ignoreSecrets } from '../../keys/missing-secrets.ts';
 import { namedBoards } from '../../swarm-file/flashing-order.ts';
-import { namedHub, selectedZone, selectedZones } from '../../swarm-file/swarm-file.ts';
+import { allZones, namedHub, selectedZone, selectedZones } from '../../swarm-file/swarm-file.ts';
 import type { FlashOptions, FlashRun } from '../context.ts';
 import type { Etc } from '../etc/etc-files.ts';
 import { reportNotes } from '../program/notes.ts';
 import type { Program, ProgramFile } from '../program/program-files.ts';
 import { etcOf } from './member-etc.ts';
-import { completeSecrets } from './secrets.ts';
 
 /** The boards to flash in one zone. */
 export interface ZoneTarget {
@@ -96,9 +104,43 @@ export function checkFiles(options: FlashOptions, ids: readonly string[]): FileN
 
 export function reportFiles(
   { options, reporter }: Pick<FlashRun, 'options' | 'reporter'>,
-  notes: readonly FileNotes[],
+  notes: readonly Omit<FileNotes, 'id'>[],
 ): void {
   for (const warning of new Set(notes.flatMap(({ warnings }) => warnings))) reporter.warn(warning);
   const programs = notes.map(({ program }) => program);
   reportNotes(programs, options.dryRun ?? false, reporter);
+}
+
+/** Throws a ConfigError instead of giving a board new credentials that the broker will not get. */
+export function completeSecrets(
+  secrets: NewSecrets,
+  options: FlashOptions,
+  { updatesBroker = false } = {},
+): void {
+  const { status, rollback } = options;
+  if (namedHub(options) === undefined) return;
+  const zones = allZones(options);
+  secrets.complete(zones);
+  const config = zones[0]!;
+  if (updatesBroker || status || rollback || !usesHub(config)) return;
+  const lost = [config.broker.caFile!, passwordPath(config, MONITOR_USER)].find((one) =>
+    secrets.isNew(one),
+  );
+  if (lost !== undefined)
+    throw configError(
+      shownPath(lost),
+      "this folder lacks the broker's credentials",
+      `copy them from the folder that flashed last, or replace them on all boards with ${swarmCommand('flash', '--all')}`,
+    );
+}
+
+/** Call this before a secret leaves the computer. */
+export function keepSecrets(
+  secrets: NewSecrets,
+  { options, reporter }: Pick<FlashRun, 'options' | 'reporter'>,
+): void {
+  const paths = secrets.keep();
+  if (paths.length === 0) return;
+  ignoreSecrets(dirname(options.config), [TOKENS_FILE]);
+  reporter.log(`created ${paths.map(shownPath).join(', ')}; update your backup of this folder`);
 }

@@ -7,10 +7,9 @@ import { isLoopbackHost } from '../../../firmware/radio/index.ts';
 import { mainBroker, usesHub } from '../../broker/hub-settings.ts';
 import { namedHub, selectedZone } from '../../swarm-file/swarm-file.ts';
 import type { PreservedSettings } from '../board/facts.ts';
-import { NEW_MONITOR_OPTIONS } from '../board/monitor-address.ts';
 import type { FlashOptions } from '../context.ts';
 import { type Etc, etcFilesOf } from '../etc/etc-files.ts';
-import { hubMonitor } from '../hub/monitor.ts';
+import { hubMonitor, NEW_MONITOR_OPTIONS } from '../hub/monitor.ts';
 import type { Program } from '../program/program-files.ts';
 
 export function isHub(config: SwarmConfig, id: string): boolean {

@@ -12,7 +12,7 @@ import { BROKER_BACKUPS } from '../../hub/broker-files.ts';
 import type { MembersReview } from '../../members/adopt-plans.ts';
 import { listedVoters, nextChange, wantedOf } from '../../members/differences.ts';
 import { repairFor } from '../../members/repair.ts';
-import type { UndoReview } from '../base/undo.ts';
+import type { UndoReview } from '../base/deployment-base.ts';
 import { type BoardChange, boardChanges, planLines } from '../board/board-change.ts';
 import { type BoardSurvey, planBoard, replacedMembers } from '../board/board-plan.ts';
 import type { FlashOptions } from '../context.ts';

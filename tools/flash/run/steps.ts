@@ -2,7 +2,7 @@
 
 import type { Question } from '../../cli/questions.ts';
 import type { MembersReview } from '../../members/adopt-plans.ts';
-import type { UndoReview } from '../base/undo.ts';
+import type { UndoReview } from '../base/deployment-base.ts';
 import type { BoardPlan } from '../board/board-plan.ts';
 
 export interface FlashPlan {

@@ -6,6 +6,16 @@ import type { SystemNeeds } from '../../shell/system-needs.ts';
 import type { Card } from './card.ts';
 import type { CardSettings } from './settings.ts';
 
+/** The same on Bookworm and Trixie. */
+export const BOARD_MOUNT = '/boot/firmware';
+/** Holds the files for the first boot, and is removed afterwards. */
+export const PAYLOAD_FOLDER = 'roost';
+export const SCRIPT_NAME = 'first-boot.sh';
+/** The first boot's log, readable by putting the card into a computer. */
+export const REPORT_NAME = 'roost-first-boot.txt';
+/** Marks the files that this program wrote. */
+export const MARK = 'Written by roost flash --sd';
+
 /** The package that the board installs. */
 export interface CardPackage {
   /** The .deb. */
@@ -39,6 +49,10 @@ export interface PlannedFile {
   readonly isSecret: boolean;
   /** A description for the dry run. */
   readonly what: string;
+}
+
+export function textFile(path: string, text: string, what: string): PlannedFile {
+  return { path, content: Buffer.from(text), isSecret: false, what };
 }
 
 /**

@@ -12,10 +12,17 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'yaml';
 import type { Card } from './card.ts';
-import type { CardRequest, PlannedFile, Writer } from './card-request.ts';
-import { withoutTokens, withRegion } from './cmdline.ts';
-import { BOARD_MOUNT, MARK, PAYLOAD_FOLDER, SCRIPT_NAME } from './paths.ts';
-import { yamlText } from './quote.ts';
+import {
+  BOARD_MOUNT,
+  type CardRequest,
+  MARK,
+  PAYLOAD_FOLDER,
+  type PlannedFile,
+  SCRIPT_NAME,
+  textFile,
+  type Writer,
+} from './card-request.ts';
+import { withoutTokens, withRegion } from './system-setup.ts';
 import type { Wifi } from './wifi.ts';
 
 const SCRIPT = `${BOARD_MOUNT}/${PAYLOAD_FOLDER}/${SCRIPT_NAME}`;
@@ -130,6 +137,15 @@ function cmdlineFile({ cmdline }: Card, { settings }: CardRequest): PlannedFile[
     : [textFile('cmdline.txt', `${next}\n`, 'kernel command line with the Wi-Fi country')];
 }
 
-function textFile(path: string, text: string, what: string): PlannedFile {
-  return { path, content: Buffer.from(text), isSecret: false, what };
+/**
+ * A double-quoted YAML scalar. A JSON string is valid YAML except for the characters that YAML
+ * considers non-printable, which are escaped here.
+ */
+export function yamlText(text: string): string {
+  return JSON.stringify(text).replace(
+    /[\u007f-\u009f\u2028\u2029\ufeff\ufffe\uffff]/g,
+    (character) => {
+      return `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
+    },
+  );
 }

@@ -12,8 +12,14 @@
 
 import { shellWord } from '../../../firmware/index.ts';
 import { sha256 } from '../../../firmware/update/index.ts';
-import type { CardRequest } from './card-request.ts';
-import { BOARD_MOUNT, MARK, PAYLOAD_FOLDER, REPORT_NAME, SCRIPT_NAME } from './paths.ts';
+import {
+  BOARD_MOUNT,
+  type CardRequest,
+  MARK,
+  PAYLOAD_FOLDER,
+  REPORT_NAME,
+  SCRIPT_NAME,
+} from './card-request.ts';
 import { systemScript } from './system-setup.ts';
 import { WIPE } from './wipe.ts';
 

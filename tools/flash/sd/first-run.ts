@@ -11,10 +11,18 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { shellWord } from '../../../firmware/index.ts';
-import type { CardRequest, PlannedFile, Writer } from './card-request.ts';
-import { withoutTokens, withRegion } from './cmdline.ts';
-import { BOARD_MOUNT, MARK, PAYLOAD_FOLDER, REPORT_NAME, SCRIPT_NAME } from './paths.ts';
-import { keyfileBytes } from './quote.ts';
+import {
+  BOARD_MOUNT,
+  type CardRequest,
+  MARK,
+  PAYLOAD_FOLDER,
+  type PlannedFile,
+  REPORT_NAME,
+  SCRIPT_NAME,
+  textFile,
+  type Writer,
+} from './card-request.ts';
+import { withoutTokens, withRegion } from './system-setup.ts';
 import type { Wifi } from './wifi.ts';
 import { WIPE } from './wipe.ts';
 
@@ -35,8 +43,12 @@ export const firstRun: Writer = {
     const line = [wifi === null ? base : withRegion(base, wifi.country), ...OURS].join(' ');
     return [
       ...(wifi === null ? [] : [keyfile(wifi)]),
-      file(`${PAYLOAD_FOLDER}/${RUN_NAME}`, firstRunScript(request), 'hostname, user and SSH key'),
-      file('cmdline.txt', `${line}\n`, 'runs the setup script on the next boot'),
+      textFile(
+        `${PAYLOAD_FOLDER}/${RUN_NAME}`,
+        firstRunScript(request),
+        'hostname, user and SSH key',
+      ),
+      textFile('cmdline.txt', `${line}\n`, 'runs the setup script on the next boot'),
     ];
   },
   foreign({ folder, cmdline }) {
@@ -47,15 +59,11 @@ export const firstRun: Writer = {
   },
 };
 
-function file(path: string, text: string, what: string): PlannedFile {
-  return { path, content: Buffer.from(text), isSecret: false, what };
-}
-
 function keyfile(wifi: Wifi): PlannedFile {
   const wiped = wifi.key === null ? 'no password' : 'key is wiped on first boot';
   const path = `${PAYLOAD_FOLDER}/${KEYFILE_NAME}`;
   return {
-    ...file(path, keyfileText(wifi), `Wi-Fi network ${wifi.ssid} (${wiped})`),
+    ...textFile(path, keyfileText(wifi), `Wi-Fi network ${wifi.ssid} (${wiped})`),
     isSecret: wifi.key !== null,
   };
 }
@@ -84,6 +92,11 @@ method=auto
 method=auto
 addr-gen-mode=default
 `;
+}
+
+/** Encodes text as a keyfile byte list. Keyfiles also accept plain text, but not every string. */
+export function keyfileBytes(text: string): string {
+  return [...Buffer.from(text)].map((byte) => `${byte};`).join('');
 }
 
 export function firstRunScript({ id, settings }: CardRequest): string {

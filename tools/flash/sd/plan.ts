@@ -3,13 +3,23 @@
  * write-card.ts executes it.
  */
 
-import { configError } from '../../../firmware/config/index.ts';
+import { readFileSync } from 'node:fs';
+import { configError, shownPath } from '../../../firmware/config/index.ts';
+import { sha256 } from '../../../firmware/update/index.ts';
+import { openReleaseSource, type PackageChoice } from '../release-source.ts';
 import type { Card, CardOs } from './card.ts';
-import type { CardRequest, PlannedFile, Writer } from './card-request.ts';
+import {
+  type CardPackage,
+  type CardRequest,
+  PAYLOAD_FOLDER,
+  type PlannedFile,
+  SCRIPT_NAME,
+  textFile,
+  type Writer,
+} from './card-request.ts';
 import { cloudInit } from './cloud-init.ts';
 import { firstBootScript } from './first-boot.ts';
 import { firstRun } from './first-run.ts';
-import { PAYLOAD_FOLDER, SCRIPT_NAME } from './paths.ts';
 import { configFile, withFreeUart } from './system-setup.ts';
 
 export interface CardPlan {
@@ -37,12 +47,7 @@ export function planCard(card: Card, request: CardRequest, force: boolean): Card
   const setup = writer.files({ ...card, cmdline }, request);
   if (cmdline !== card.cmdline && !setup.some(({ path }) => path === 'cmdline.txt')) {
     const what = 'kernel command line without the serial console';
-    setup.unshift({
-      path: 'cmdline.txt',
-      content: Buffer.from(`${cmdline}\n`),
-      isSecret: false,
-      what,
-    });
+    setup.unshift(textFile('cmdline.txt', `${cmdline}\n`, what));
   }
   return {
     os: card.os,
@@ -76,11 +81,35 @@ function payload(request: CardRequest): PlannedFile[] {
       isSecret: true,
       what: `configuration and key of ${request.id} (wiped on first boot)`,
     },
-    {
-      path: `${PAYLOAD_FOLDER}/${SCRIPT_NAME}`,
-      content: Buffer.from(firstBootScript(request)),
-      isSecret: false,
-      what: 'first-boot installation script',
-    },
+    textFile(
+      `${PAYLOAD_FOLDER}/${SCRIPT_NAME}`,
+      firstBootScript(request),
+      'first-boot installation script',
+    ),
   ];
+}
+
+/** Only 64-bit Raspberry Pi OS is supported. card.ts refuses other cards. */
+export const CARD_ARCH = 'arm64' as const;
+
+/** Throws ConfigError if the package is damaged or for another architecture. */
+export async function cardPackage(
+  choice: PackageChoice,
+  reporter: { readonly log: (line: string) => void },
+): Promise<CardPackage> {
+  const { image } = choice;
+  await using packages = openReleaseSource(choice, reporter);
+  const release = await packages.of(CARD_ARCH);
+  const { arch } = release.manifest;
+  if (arch !== CARD_ARCH)
+    throw configError(
+      shownPath(image ?? release.folder),
+      `this package is built for ${arch}, but a Raspberry Pi needs ${CARD_ARCH}`,
+      `build one with roost build --arch ${CARD_ARCH}, or omit --image`,
+    );
+  const { packageBytes } = await import('../../release/build/packages.ts');
+  const content = image?.endsWith('.deb')
+    ? readFileSync(image)
+    : await packageBytes(release, 'deb');
+  return { content, sha256: sha256(content), release: release.id };
 }

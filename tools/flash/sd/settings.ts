@@ -1,6 +1,7 @@
 /** Validates the system settings of a new board: hostname, login user and ssh keys. */
 
 import { existsSync, realpathSync } from 'node:fs';
+import { isIP } from 'node:net';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import {
@@ -8,10 +9,12 @@ import {
   MAX_SETTINGS_BYTES,
   PLAIN,
   parsePastedText,
+  parseSshAddress,
   readBytes,
   shownPath,
 } from '../../../firmware/config/index.ts';
 import { quoted } from '../../../firmware/index.ts';
+import { mdnsHostname } from '../../shell/host-names.ts';
 import type { Wifi } from './wifi.ts';
 
 export interface CardSettings {
@@ -123,4 +126,28 @@ function parseSshKeys(text: string, where: string): string[] {
     what,
     'use one key per line, for example: ssh-ed25519 AAAA... you@laptop',
   );
+}
+
+type Login = Pick<CardSettings, 'host' | 'user'>;
+
+/** Chooses a card's hostname and user so that the member's SSH address reaches the board. */
+export function defaultLogin(id: string, address: string | null, linkHost?: string): Login {
+  const { user, host } = parseSshAddress(address ?? '') ?? {};
+  // Many routers publish a board's hostname in their own domain.
+  const label = host === undefined || isIP(host) ? undefined : host.split('.')[0];
+  return {
+    host: (mdnsHostname(host) ?? mdnsHostname(linkHost) ?? label ?? id).replaceAll('_', '-'),
+    user: user && canCreateUser(user) ? user : 'roost-admin',
+  };
+}
+
+/** An IP address or an alias is assumed to lead to the board. */
+export function reachesCard(address: string | null, card: Login): boolean {
+  const { user, host } = parseSshAddress(address ?? '') ?? {};
+  const hostname = mdnsHostname(host) ?? card.host;
+  return user === card.user && hostname.toLowerCase() === card.host.toLowerCase();
+}
+
+export function cardAddress({ user, host }: Login): string {
+  return `${user}@${host}.local`;
 }

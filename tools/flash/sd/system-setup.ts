@@ -5,9 +5,7 @@ import { join } from 'node:path';
 import { shellWord } from '../../../firmware/index.ts';
 import type { SystemNeeds } from '../../shell/system-needs.ts';
 import type { Card } from './card.ts';
-import type { CardRequest, PlannedFile } from './card-request.ts';
-import { withoutTokens } from './cmdline.ts';
-import { MARK } from './paths.ts';
+import { type CardRequest, MARK, type PlannedFile } from './card-request.ts';
 
 /** The chips of the kernel's ina2xx driver. */
 const INA2XX = /^ina2(19|20|26|30|31)$/;
@@ -36,6 +34,23 @@ export function configFile({ folder }: Card, { i2c, spi, uart }: SystemNeeds): P
 /** A login console would answer the radio's frames. */
 export function withFreeUart(cmdline: string, { uart }: SystemNeeds): string {
   return uart ? withoutTokens(cmdline, /^console=(serial0|ttyAMA0|ttyS0)(,|$)/) : cmdline;
+}
+
+const REGION = 'cfg80211.ieee80211_regdom=';
+
+export function withoutTokens(line: string, pattern: RegExp): string {
+  return line
+    .split(/\s+/)
+    .filter((word) => word !== '' && !pattern.test(word))
+    .join(' ');
+}
+
+/**
+ * Sets the Wi-Fi regulatory domain. Without it, the kernel allows only what is legal worldwide, and
+ * Raspberry Pi OS keeps Wi-Fi off.
+ */
+export function withRegion(line: string, country: string): string {
+  return `${withoutTokens(line, /^cfg80211\.ieee80211_regdom=/)} ${REGION}${country}`;
 }
 
 /**

@@ -21,8 +21,7 @@ import { flushFolder } from '../../../firmware/store/index.ts';
 import { sha256, sha256OfFile } from '../../../firmware/update/index.ts';
 import { FlashError } from '../../shell/flash-error.ts';
 import type { Card } from './card.ts';
-import type { PlannedFile } from './card-request.ts';
-import { PAYLOAD_FOLDER, REPORT_NAME } from './paths.ts';
+import { PAYLOAD_FOLDER, type PlannedFile, REPORT_NAME } from './card-request.ts';
 import { bytesOf, type CardPlan } from './plan.ts';
 import { wipeFile } from './wipe.ts';
 

@@ -21,14 +21,14 @@ export const PAGE_FOLDER = 'share/monitor/page/dist/shipped';
 /** Source files that read by their own place, and what: a new one has to be thought of here. */
 const READERS: readonly string[] = [
   'tools/sim/action.ts',
-  'tools/cli/manual.ts',
-  'tools/init/example-file.ts',
+  'tools/cli/help.ts',
+  'tools/init/own-program.ts',
   'firmware/settings/default-boards.ts',
   'hardware/program/launch.ts',
   'scripts/package/prebuilt.ts',
   'tools/release/build/npm-package.ts',
   'tools/release/build/packages.ts',
-  'tools/flash/board/guard-files.ts',
+  'tools/flash/board/guard.ts',
   'firmware/platform/manifest.ts',
   'monitor/page/build.ts',
   'sim/emulators/board/mcu/firmware.ts',

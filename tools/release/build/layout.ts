@@ -4,6 +4,10 @@
  * adds the pinned packages.
  */
 
+export const ARCHITECTURES = ['arm64', 'amd64'] as const;
+
+export type Architecture = (typeof ARCHITECTURES)[number];
+
 export const COMMON_FOLDER = 'common';
 /** The checksum list of the prebuilt folder. */
 export const PREBUILT_SUMS = 'prebuilt.sha256';

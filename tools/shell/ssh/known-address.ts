@@ -4,15 +4,18 @@ import {
   boardOf,
   findMember,
   IDENTICAL_ID,
+  parseSshAddress,
+  SSH_FORMS,
   type SwarmConfig,
   sshAddressOf,
+  sshDestination,
 } from '../../../firmware/config/index.ts';
 import { UserError } from '../../../firmware/index.ts';
 import { memberOf } from '../../../src/protocol/index.ts';
 import { namedBoards } from '../../swarm-file/flashing-order.ts';
 import { readRecord, updateRecord } from '../../swarm-file/record.ts';
 import { type SwarmFile, selectedZone, selectedZones } from '../../swarm-file/swarm-file.ts';
-import { boardAddress } from './address.ts';
+import { FlashError } from '../flash-error.ts';
 
 export interface AddressOptions extends Partial<SwarmFile> {
   /** The value of --ssh. */
@@ -111,4 +114,16 @@ export function rememberAddress(zone: SwarmConfig, id: string, typed: string): v
 /** Identical robots share one ID, which therefore names no board. */
 export function isIdentical({ anonymous, roster }: SwarmConfig, id: string): boolean {
   return Boolean(anonymous) && !roster.pads.some((pad) => pad.id === id);
+}
+
+/** Throws a FlashError for an address that ssh would reject or read as an option. */
+export function boardAddress(typed: string, id: string): string {
+  const address = typed.replaceAll('%id', id);
+  if (parseSshAddress(address) !== null) return sshDestination(address);
+  throw new FlashError('refused', `'${address}' is not a valid SSH address; ${SSH_FORMS}`);
+}
+
+/** Whether the address is a template for several members. */
+export function namesMembers(typed: string): boolean {
+  return typed.includes('%id');
 }

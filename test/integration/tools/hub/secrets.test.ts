@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { loadZones } from '../../../../firmware/config/index.ts';
-import type { FlashCommand } from '../../../../tools/flash/command.ts';
+import type { FlashOptions } from '../../../../tools/flash/context.ts';
 import { etcOf } from '../../../../tools/flash/run/member-etc.ts';
 import { brokerFiles } from '../../../../tools/hub/broker-files.ts';
 import { NewSecrets } from '../../../../tools/hub/secrets.ts';
@@ -17,7 +17,7 @@ async function init(...options: string[]) {
   const file = join(cwd, 'swarm.yaml');
   const read = (name: string) => readFileSync(join(cwd, name), 'utf8');
   const list = () => readdirSync(cwd, { recursive: true, encoding: 'utf8' }).sort();
-  const command: FlashCommand = { config: file, set: [], waitMs: 0, os: 'auto' };
+  const command: FlashOptions = { config: file, set: [], waitMs: 0, os: 'auto' };
   return {
     ...(await roost(['init', '--robots', '2', ...options], { cwd })),
     cwd,

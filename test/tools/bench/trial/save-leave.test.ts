@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { configuredLeaveMs } from '../../../../firmware/body/index.ts';
 import { loadSwarm } from '../../../../firmware/config/index.ts';
 import { ConfigError } from '../../../../firmware/index.ts';
-import { saveLeaveMs } from '../../../../tools/bench/trial/save-leave.ts';
+import { saveLeaveMs } from '../../../../tools/bench/operator.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 
 const file = join(scratchFolder(), 'swarm.yaml');

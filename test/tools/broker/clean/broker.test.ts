@@ -20,7 +20,7 @@ beforeAll(async () => {
   broker = await openCleanBroker({ url: aedes.url, credentials: NO_CREDENTIALS, quietMs: 300 });
 });
 afterAll(async () => {
-  await broker.close();
+  await broker[Symbol.asyncDispose]();
   await member.endAsync(true);
   await aedes.kill();
 });

@@ -5,8 +5,8 @@
 
 import { EventEmitter } from 'node:events';
 import { FLASH_BYTES } from '../../../../hardware/board/intel-hex.ts';
-import { PAGE_BYTES } from '../../../../tools/flash/arduino/image.ts';
 import type { BoardPort } from '../../../../tools/flash/arduino/port.ts';
+import { PAGE_BYTES } from '../../../../tools/flash/arduino/stk500-client.ts';
 
 export interface FakeBoardOptions {
   /** Of the boot loader; null: it has none. */

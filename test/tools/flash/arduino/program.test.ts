@@ -4,7 +4,6 @@ import { syncBuiltinESMExports } from 'node:module';
 import timers from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { FLASH_BYTES } from '../../../../hardware/board/intel-hex.ts';
-import { imageOf, PAGE_BYTES } from '../../../../tools/flash/arduino/image.ts';
 import {
   type ExistingFirmware,
   type ProgramOptions,
@@ -12,7 +11,8 @@ import {
   program,
   type Step,
 } from '../../../../tools/flash/arduino/program.ts';
-import type { ProgrammerError } from '../../../../tools/flash/arduino/programmer-error.ts';
+import { imageOf, PAGE_BYTES } from '../../../../tools/flash/arduino/stk500-client.ts';
+import type { FlashError } from '../../../../tools/shell/flash-error.ts';
 import { hexOf } from '../../../hardware/arduino/hex-of.ts';
 import { FakeBoard, type FakeBoardOptions } from './fake-board.ts';
 
@@ -141,9 +141,9 @@ describe('a board without Firmata', () => {
     const { board, done } = run({ flash: filled(7) });
     await expect(done).rejects.toMatchObject({
       kind: 'refused',
-    } satisfies Partial<ProgrammerError>);
+    } satisfies Partial<FlashError>);
     await expect(done).rejects.toThrowErrorMatchingInlineSnapshot(
-      `[ProgrammerError: the board at /dev/ttyACM0 contains unknown firmware, which may be a sketch that you want to keep; nothing was written. Use --force to overwrite it]`,
+      `[FlashError: the board at /dev/ttyACM0 contains unknown firmware, which may be a sketch that you want to keep; nothing was written. Use --force to overwrite it]`,
     );
     expect(board.flash).toEqual(filled(7));
     expect(board.isOpen).toBe(false);
@@ -198,9 +198,9 @@ describe('errors', () => {
   ): Promise<{ board: FakeBoard; message: string }> => {
     const { board, done } = run(fake, options);
     await expect(done).rejects.toMatchObject({
-      name: 'ProgrammerError',
+      name: 'FlashError',
       kind,
-    } satisfies Partial<ProgrammerError>);
+    } satisfies Partial<FlashError>);
     expect(board.isOpen).toBe(false);
     return { board, message: await done.then(String, (error: Error) => error.message) };
   };

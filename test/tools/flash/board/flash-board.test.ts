@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { expect, test } from 'vitest';
 import { rollBack } from '../../../../tools/flash/board/installed-board.ts';
-import type { FlashCommand } from '../../../../tools/flash/command.ts';
+import type { FlashOptions } from '../../../../tools/flash/context.ts';
 import { boardStatus } from '../../../../tools/flash/status.ts';
 import { readRelease } from '../../../../tools/release/read-release.ts';
 import type { BoardShell, CommandResult } from '../../../../tools/shell/board-shell.ts';
@@ -156,7 +156,7 @@ test('the status shows both deployments and the reason of a manual rollback', as
   const result = commands
     .find((line) => line.startsWith('rollback'))!
     .replace('rollback', 'rolled-back 2');
-  const command = { config, set: [] } as unknown as FlashCommand;
+  const command = { config, set: [] } as unknown as FlashOptions;
   const { text } = await boardStatus(boardWith(RUNNING, { result }).shell, command, 'r1');
   expect(text).toMatchInlineSnapshot(`
     "member      robot r1

@@ -3,13 +3,13 @@
 import { expect, test } from 'vitest';
 import {
   describePhase,
-  offlineText,
   otherCommandText,
   skippedProgramText,
   smallerChunksText,
   throwUnlessGood,
   withheldProgramText,
 } from '../../../../tools/flash/ota/send-update.ts';
+import { offlineText } from '../../../../tools/flash/ota/update-connection.ts';
 import type { FlashError } from '../../../../tools/shell/flash-error.ts';
 
 test('the intermediate phases have progress lines', () => {

@@ -5,7 +5,7 @@ import { loadSwarm } from '../../../../firmware/config/load.ts';
 import { newKeyText } from '../../../../firmware/settings/key.ts';
 import { newReleaseKeyText } from '../../../../firmware/update/signature.ts';
 import { etcFilesOf } from '../../../../tools/flash/etc/etc-files.ts';
-import { localProgram } from '../../../../tools/flash/ota/local-program.ts';
+import { localProgram } from '../../../../tools/flash/ota/sender.ts';
 import { programOf, programVersion } from '../../../../tools/flash/program/program-files.ts';
 import { newMasterText } from '../../../../tools/keys/master.ts';
 import { KEY, MASTER, PASSWORD, useFarm } from './farm.ts';

@@ -5,9 +5,9 @@ import { sha256 } from '../../../../firmware/update/sha256.ts';
 import { readCard } from '../../../../tools/flash/sd/card.ts';
 import type { CardRequest } from '../../../../tools/flash/sd/card-request.ts';
 import { planCard } from '../../../../tools/flash/sd/plan.ts';
-import { reportOf } from '../../../../tools/flash/sd/report.ts';
 import { wipeFile } from '../../../../tools/flash/sd/wipe.ts';
 import { checkFreeSpace, writeCard } from '../../../../tools/flash/sd/write-card.ts';
+import { statusOf } from '../../../../tools/flash/sd.ts';
 import { normalize, rejectionOf, thrownBy } from '../../../support/messages.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 import { type CardKind, fakeCard, fakeRequest } from './fake-card.ts';
@@ -54,7 +54,7 @@ describe('writing a card', () => {
     expect(after['kernel8.img']).toBe('kernel');
     expect(seen.length).toBe(plan.files.length);
     expect(seen).toEqual(seen.toSorted((a, b) => a - b));
-    expect(reportOf(readCard(folder, 'auto'))).toMatchObject({
+    expect(statusOf(readCard(folder, 'auto'))).toMatchObject({
       isWaiting: true,
       holdsKey: true,
       log: [],

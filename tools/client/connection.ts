@@ -1,25 +1,21 @@
 /** A connection to the telemetry broker for sending commands to members, without a monitor. */
 
-import { randomUUID } from 'node:crypto';
 import { userInfo } from 'node:os';
 import type { SwarmConfig } from '../../firmware/config/index.ts';
-import { clockTimer, monotonicClock } from '../../firmware/index.ts';
-import { commandSigner } from '../../firmware/telemetry/index.ts';
+import { monotonicClock } from '../../firmware/index.ts';
 import { defaultReplyTimeout } from '../../monitor/host/reply-timeout.ts';
 import { type SwarmWatch, watchSwarm } from '../../monitor/host/watch-swarm.ts';
-import {
-  Commander,
-  type CommandResult,
-  type MemberCommand,
-} from '../../monitor/server/commander.ts';
+import type { CommandResult, MemberCommand } from '../../monitor/server/commander.ts';
 import type { RobotView, SwarmView } from '../../monitor/view/view.ts';
 import { listedRobots } from '../../src/protocol/index.ts';
-import { say } from '../cli/say.ts';
+import { warn } from '../cli/say.ts';
+import { newCommander } from './commander.ts';
 
-export interface CommandConnection extends Pick<SwarmWatch, 'view' | 'ready' | 'caveatOf'> {
+export interface CommandConnection
+  extends AsyncDisposable,
+    Pick<SwarmWatch, 'view' | 'ready' | 'caveatOf'> {
   /** Never rejects. */
   send(request: MemberCommand): Promise<CommandResult>;
-  close(): Promise<void>;
 }
 
 /** Building the view takes time for every member, and `shutdown` reads it for every member. */
@@ -43,40 +39,18 @@ export function openCommandConnection(
     ignoresAlarms = true,
   }: ConnectionOptions = {},
 ): CommandConnection {
-  const utf8 = new TextEncoder();
   const clock = monotonicClock();
-  const commander = new Commander({
-    swarm: zones[0]!.swarm,
-    replyWithinMs,
-    signer: commandSigner(zones, (text) => say(`warning: ${text}`)),
-    // `shutdown` asks all zones at once, and limits the commands for each.
-    maxPending: Number.POSITIVE_INFINITY,
-    ports: {
-      after(delayMs, act) {
-        // Not setTimeout, which fires immediately for more than 24 days.
-        const timer = clockTimer(clock, act);
-        timer.set(clock.nowMs() + delayMs);
-        return () => timer.set(null);
-      },
-      newTransaction: randomUUID,
-    },
-    publish: (topic, payload) => link.publish(utf8.encode(topic), utf8.encode(payload), false),
-  });
-  const {
-    link,
-    view: currentView,
-    ready,
-    caveatOf,
-  } = watchSwarm(zones, command, {
+  const commander = newCommander(zones, replyWithinMs, warn, () => watch.link);
+  const watch: SwarmWatch = watchSwarm(zones, command, {
     members,
     ignoresAlarms,
     topics: commander.topics,
     take(topic, payload) {
-      if (!commander.takes(topic)) return false;
-      commander.take(topic, payload);
-      return true;
+      if (commander.takes(topic)) commander.take(topic, payload);
+      return commander.takes(topic);
     },
   });
+  const { link, view: currentView, ready, caveatOf } = watch;
   let cached: { readonly view: SwarmView; readonly atMs: number } | null = null;
   const view = (): SwarmView => {
     if (cached === null || clock.nowMs() - cached.atMs > VIEW_CACHE_MS)
@@ -98,7 +72,7 @@ export function openCommandConnection(
       await link.triedAllNodes();
       return commander.send(request, requesterName(command), viewWith(request.member));
     },
-    async close(): Promise<void> {
+    async [Symbol.asyncDispose]() {
       commander.close();
       await link.close();
     },

@@ -1,8 +1,10 @@
 /** Appending an entry to a YAML list without changing any existing character. */
+
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { appendEntry, flowText } from '../../../tools/swarm-file/append-entry.ts';
+import { Editor } from '../../../tools/swarm-file/editor.ts';
+import { flowText } from '../../../tools/swarm-file/yaml-text.ts';
 import { SEED } from '../../support/seed.ts';
 
 const ENTRY = { id: 'r4', board: 'virtual' };
@@ -26,13 +28,20 @@ test.each(Object.entries(LAYOUTS))('appends to %s, with any line ending', (_, la
   for (const newline of ['\n', '\r\n', '\r']) {
     const marked = layout.replaceAll('\n', newline);
     const [before, after] = [marked.replace(/«[^»]*»/g, ''), marked.replace(/[«»]/g, '')];
-    expect(appendEntry(before, ['robots'], ENTRY)).toBe(after);
+    const editor = new Editor('swarm.yaml', before);
+    expect(editor.append(['robots'], ENTRY)).toBe(true);
+    expect(editor.text).toBe(after);
     expect(parse(after.replace(/\r\n?/g, '\n')).robots.at(-1)).toEqual(ENTRY);
   }
 });
 
-test('a list that comes from an alias is not edited', () => {
-  expect(appendEntry('all: &all [{ id: r1 }]\nrobots: *all\n', ['robots'], ENTRY)).toBeNull();
+test.each([
+  ['comes from an alias', 'all: &all [{ id: r1 }]\nrobots: *all\n'],
+  ['an alias repeats', 'robots: &all [{ id: r1 }]\nall: *all\n'],
+])('a list that %s is not edited', (_, text) => {
+  const editor = new Editor('swarm.yaml', text);
+  expect(editor.append(['robots'], ENTRY)).toBe(false);
+  expect(editor.text).toBe(text);
 });
 
 test('any value is read back as it was written, from one line', async () => {
