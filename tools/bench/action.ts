@@ -27,6 +27,7 @@ import { say } from '../cli/say.ts';
 import { knownAddress } from '../shell/ssh/known-address.ts';
 import { BoardAway } from './boards/board-session.ts';
 import { Lifetime } from './lifetime.ts';
+import { benchWired } from './modes.ts';
 import { LocalOperator } from './operator.ts';
 import { isCommandName, parseBench, type Role } from './parse.ts';
 import { benchProgram, type CheckResult } from './program.ts';
@@ -39,7 +40,6 @@ import { adoptService, type BoardService, becomeServiceUser, pauseService } from
 import { isFlashed, joinObstacle, loadMembership, ownId } from './turn/membership.ts';
 import { SwarmTurns } from './turn/swarm-turns.ts';
 import { confirmWithoutTurn, NO_TURNS, TurnCanceled } from './turn/turns.ts';
-import { benchWired } from './wired.ts';
 
 /** The test that the arguments ask for. */
 interface Mode {

@@ -16,7 +16,7 @@ export interface Dialog {
   ask(question: string): Promise<string>;
 }
 
-export interface Asking {
+interface Asking {
   readonly dialog: Dialog;
   readonly answers: Answers;
   /** A person types the lines at a terminal. */

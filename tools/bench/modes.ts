@@ -1,18 +1,25 @@
-/** The modes of the bench: a single command, piped commands, a JSON stream, or a panel. */
+/** The bench for an Arduino or GPIO pins: a single command, piped commands, a JSON stream, or a panel. */
 
 import { createInterface } from 'node:readline';
+import { connectionOf, usablePads } from '../../firmware/body/index.ts';
+import type { WiredBoardConfig } from '../../firmware/config/index.ts';
+import { clockTimer, monotonicClock } from '../../firmware/index.ts';
+import type { PadBoard, RobotBoard } from '../../hardware/board/board.ts';
+import type { LinkPorts } from '../../hardware/link/connection.ts';
 import { EXIT, type ExitCode, ExitError } from '../cli/errors.ts';
-import type { PadBench } from './boards/pad-bench.ts';
+import { isTerminal } from '../cli/full-screen.ts';
+import { PadBench } from './boards/pad-bench.ts';
 import { type BenchReadings, isComplete } from './boards/readings.ts';
-import type { RobotBench } from './boards/robot-bench.ts';
+import { RobotBench } from './boards/robot-bench.ts';
 import { type BenchContext, waitFor } from './context.ts';
-import { MAX_ON_SECONDS } from './parse.ts';
-import type { Operator } from './request.ts';
+import { MAX_ON_SECONDS, type Role } from './parse.ts';
+import type { Operator, TestContext } from './request.ts';
 import { padRows, type Row, robotRows } from './rows.ts';
 import { Session, type SessionDialog } from './session.ts';
 import { Terminal } from './terminal.ts';
+import { WiredTurns } from './turn/wired-turns.ts';
 
-export interface Bench {
+interface Bench {
   readonly id: string;
   /** The heading of the panel. */
   readonly title: string;
@@ -28,8 +35,67 @@ const JSON_EVERY_MS = 1000;
 /** Every sensor has reported within this time. */
 const FIRST_READINGS_MS = 1500;
 
+const REPORT_EVERY_MS = 100;
+
+export async function benchWired(
+  test: TestContext,
+  role: Role,
+  board: WiredBoardConfig,
+): Promise<ExitCode> {
+  const { args, json = false } = test;
+  const line = args.join(' ');
+  const bench = await openBench(test, role, board);
+  if (line !== '') return await runOneCommand(bench, line, json);
+  if (json) return await streamJson(bench);
+  return isTerminal() ? await runPanel(bench) : await runPipedCommands(bench);
+}
+
+/** Rejects if the board is unreachable or cannot be driven from this machine. */
+async function openBench(test: TestContext, role: Role, board: WiredBoardConfig): Promise<Bench> {
+  const { id, config, operator, onEnd } = test;
+  let notice = (text: string): void => void process.stderr.write(`bench: ${text}\n`);
+  const clock = monotonicClock();
+  const ports: LinkPorts = {
+    clock,
+    makeTimer: (fire) => clockTimer(clock, fire),
+    onNotice: (text) => notice(text),
+  };
+  const connection = await connectionOf(board);
+  const bench =
+    role === 'robot'
+      ? await RobotBench.open(connection, board.board as RobotBoard, ports)
+      : await PadBench.open(connection, board.board as PadBoard, ports);
+  onEnd(() => bench.close());
+  const at = board.kind === 'firmata' ? board.port : "this machine's GPIO pins";
+  return {
+    id,
+    title: `${id} (${role}) on ${at}`,
+    context: {
+      bench,
+      file: { id, role, file: board.file, swarmFile: config.file },
+      answers: test,
+      isAttended: operator.isPresent,
+      ...(bench.role === 'robot' && { turns: followRobot(test, bench) }),
+      clock,
+      makeTimer: ports.makeTimer,
+    },
+    setNoticeHandler: (to) => {
+      notice = to;
+    },
+    operator,
+    onEnd,
+  };
+}
+
+function followRobot({ id, config, turns, onEnd }: TestContext, bench: RobotBench): WiredTurns {
+  const wired = new WiredTurns(turns, usablePads(config, id), bench);
+  const timer = setInterval(() => wired.report(), REPORT_EVERY_MS);
+  onEnd(() => clearInterval(timer));
+  return wired;
+}
+
 /** Throws an ExitError if the command fails. */
-export async function runOneCommand(bench: Bench, line: string, json: boolean): Promise<ExitCode> {
+async function runOneCommand(bench: Bench, line: string, json: boolean): Promise<ExitCode> {
   const session = new Session(bench.context, plainOutput(bench, { json }));
   takeLines(session, bench);
   await waitForReadings(bench);
@@ -42,7 +108,7 @@ export async function runOneCommand(bench: Bench, line: string, json: boolean): 
 }
 
 /** Runs commands until stdin ends. Returns the exit code of the first failed command. */
-export async function runPipedCommands(bench: Bench): Promise<ExitCode> {
+async function runPipedCommands(bench: Bench): Promise<ExitCode> {
   const session = new Session(bench.context, plainOutput(bench, { json: false }));
   takeLines(session, bench);
   await waitForReadings(bench);
@@ -51,7 +117,7 @@ export async function runPipedCommands(bench: Bench): Promise<ExitCode> {
 }
 
 /** Prints readings until the process is interrupted. */
-export async function streamJson({ id, context, operator, onEnd }: Bench): Promise<never> {
+async function streamJson({ id, context, operator, onEnd }: Bench): Promise<never> {
   await waitForReadings({ context });
   const printReadings = (): void => operator.write(readingsLine(id, context.bench.readings()));
   printReadings();
@@ -61,7 +127,7 @@ export async function streamJson({ id, context, operator, onEnd }: Bench): Promi
 }
 
 /** Shows the panel until `quit` or Ctrl-C. */
-export async function runPanel(bench: Bench): Promise<ExitCode> {
+async function runPanel(bench: Bench): Promise<ExitCode> {
   const { context, title } = bench;
   return await new Promise((resolve, reject) => {
     const terminal: Terminal = new Terminal({
@@ -130,7 +196,7 @@ export function rowsText(rows: readonly Row[]): string {
   return rows.map(({ label, text }) => `${label.padEnd(width)}  ${text}\n`).join('');
 }
 
-export function readingsLine(id: string, readings: BenchReadings): string {
+function readingsLine(id: string, readings: BenchReadings): string {
   return jsonLine({ event: 'readings', id, t: Date.now(), ...readings });
 }
 

@@ -1,8 +1,7 @@
 /** Runs the bench panel on a terminal: handles keys, keeps the log and redraws. */
 
 import type { ReadStream, WriteStream } from 'node:tty';
-import type { Key } from '../cli/full-screen.ts';
-import { FullScreen, painter } from '../cli/full-screen.ts';
+import { FullScreen, type Key, painter } from '../cli/full-screen.ts';
 import type { Row, Tone } from './rows.ts';
 
 const REDRAW_MS = 250;

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { shownPath } from '../../firmware/config/index.ts';
 import { formatBytes, plural } from '../../src/common/format.ts';
 import { EXIT, ExitError } from '../cli/errors.ts';
-import { printJson } from '../cli/say.ts';
+import { printJson, say } from '../cli/say.ts';
 import { buildRelease, packageFile } from '../release/build/build-release.ts';
 import {
   type ContentGroup,
@@ -65,11 +65,11 @@ function makeFolder(out: string): void {
 }
 
 async function buildOne(arch: Architecture, out: string): Promise<BuiltRelease> {
-  const tree = await buildRelease({ arch, log });
+  const tree = await buildRelease({ arch, log: say });
   const { version } = tree.manifest;
   const contents = await contentFiles(tree);
   const files: WrittenFile[] = [];
-  log(`packaging ${tree.id} for ${arch}`);
+  say(`packaging ${tree.id} for ${arch}`);
   for (const kind of PACKAGE_KINDS) {
     const file = await packageFile(tree, kind);
     files.push(write(out, file.slice(file.lastIndexOf('/') + 1), readFileSync(file)));
@@ -112,10 +112,6 @@ function write(out: string, name: string, bytes: Buffer): WrittenFile {
     bytes: bytes.length,
     sha256: createHash('sha256').update(bytes).digest('hex'),
   };
-}
-
-function log(line: string): void {
-  process.stderr.write(`roost: ${line}\n`);
 }
 
 /** Labels for the text output. The groups' own names are part of the JSON output. */

@@ -17,7 +17,7 @@ import { usageError } from '../cli/errors.ts';
 import { printJson } from '../cli/say.ts';
 import type { SwarmOptions } from '../cli/shared-options.ts';
 import { checkedZones, warningsOf } from '../doctor/checked-swarm.ts';
-import { withMissingSecrets } from '../keys/missing-secrets.ts';
+import { withMissingSecrets } from '../keys/secret-files.ts';
 import { requireAcceptedByLock } from '../members/new-swarm.ts';
 import { storedRoster } from '../members/stored-roster.ts';
 import { capacityWarnings } from '../plan/capacity-warnings.ts';

@@ -7,7 +7,7 @@ export function run(shell: Shell, program: Command): void {
   process.stdout.write(completionScript(shell, commandSpecsOf(program)));
 }
 
-export interface OptionSpec {
+interface OptionSpec {
   /** `--config` */
   readonly long: string;
   /** `-c`, or null. */
@@ -19,7 +19,7 @@ export interface OptionSpec {
   readonly choices: readonly string[];
 }
 
-export interface CommandSpec {
+interface CommandSpec {
   readonly name: string;
   readonly description: string;
   readonly options: readonly OptionSpec[];
@@ -61,7 +61,7 @@ function optionSpecOf(option: Option): OptionSpec {
   };
 }
 
-export type Shell = 'bash' | 'zsh' | 'fish';
+type Shell = 'bash' | 'zsh' | 'fish';
 
 export function completionScript(shell: Shell, commands: readonly CommandSpec[]): string {
   return { bash, zsh, fish }[shell](commands);

@@ -66,7 +66,7 @@ export async function floorStage(demo: DemoCommand, folder: string): Promise<Sta
   };
 }
 
-export function epilogueOf(floor: FloorSummary): Epilogue {
+function epilogueOf(floor: FloorSummary): Epilogue {
   const { charges, contacts, blockedSeconds, emptySeconds, handovers, failures } = floor;
   const gapMs = median(handovers.map(({ gapMs }) => gapMs));
   const lines = [
@@ -94,14 +94,14 @@ interface FloorSwarm {
 }
 
 /** Returns the example's command. Node.js runs no TypeScript in node_modules, so it runs a copy. */
-export function copyExampleRover(folder: string): string {
+function copyExampleRover(folder: string): string {
   for (const name of ['rover.ts', 'roost-floor.ts'])
     copyFileSync(exampleFile(`floor/${name}`), join(folder, name));
   writeFileSync(join(folder, 'package.json'), '{ "type": "module" }\n');
   return `node ${quoted(join(folder, 'rover.ts'))}`;
 }
 
-export function floorProgram(floor: Floor, robot: string, command: string): string[] {
+function floorProgram(floor: Floor, robot: string, command: string): string[] {
   return shellProgram(command, [
     `FLOOR_SOCKET=${quoted(floor.socketOf(robot))}`,
     `PYTHONPATH="$PYTHONPATH":${quoted(exampleFile('floor'))}`,

@@ -14,7 +14,7 @@ import {
 } from '../../firmware/config/index.ts';
 import { ConfigError } from '../../firmware/index.ts';
 import { EXIT, ExitError } from '../cli/errors.ts';
-import { withInvokedCommand } from '../cli/say.ts';
+import { say, withInvokedCommand } from '../cli/say.ts';
 import { installation, installedMember, runningMember } from './board/installed.ts';
 import { boardRows, hardwareNeeds, queryProgram } from './board/rows.ts';
 import { checkKeys } from './checked-swarm.ts';
@@ -164,7 +164,7 @@ async function swarmRows(
 function announceListening(config: SwarmConfig, { as, service }: LinkTest): void {
   if (!process.stderr.isTTY || !serialLink(config.links) || as === null || service !== null) return;
   const seconds = Math.ceil(longestListeningMs(config) / 1000);
-  process.stderr.write(`roost: listening for radio traffic for up to ${seconds} s\n`);
+  say(`listening for radio traffic for up to ${seconds} s`);
 }
 
 function keyRows(config: SwarmConfig): Row[] {

@@ -2,9 +2,9 @@
 
 import { randomBytes } from 'node:crypto';
 import { parseBrokerUrl } from '../../firmware/config/choices.ts';
-import type { BrokerCredentials } from '../../firmware/mqtt/index.ts';
 import {
   type BrokerAddress,
+  type BrokerCredentials,
   type ClientConnection,
   clientOpener,
   describeBrokerError,

@@ -40,7 +40,7 @@ export interface LinkTest {
   readonly service: RunningMember | null;
 }
 
-export interface LinkRows {
+interface LinkRows {
   readonly rows: readonly Row[];
   /** The swarm has redundancy, and a member still has a working link. */
   readonly isDegraded: boolean;

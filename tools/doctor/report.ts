@@ -121,7 +121,7 @@ const result = z.object({
 });
 
 /** Examines a flashed board as root, with the checks of the release that is installed there. */
-export async function installedSource(
+async function installedSource(
   run: RunScript,
   { set, as }: { readonly set: readonly string[]; readonly as?: string },
 ): Promise<ReportSource> {

@@ -3,10 +3,10 @@
  * shortest path to each violated invariant.
  */
 
-import type { Progress } from '../../sim/explore/index.ts';
 import {
   type Bounds,
   DEFAULT_BOUNDS,
+  type Progress,
   ROUNDS,
   type Round,
   type RoundResult,

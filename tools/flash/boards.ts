@@ -8,7 +8,6 @@ import { openLocalShell, openShell } from '../shell/open-shell.ts';
 import { checkAddresses, namesMembers } from '../shell/ssh/known-address.ts';
 import { allZones, type SwarmFile } from '../swarm-file/swarm-file.ts';
 import type { FlashReport } from './board/board-plan.ts';
-import { shippedGuard } from './board/guard.ts';
 import { rollBack } from './board/installed-board.ts';
 import { type FlashOptions, idOf, type ShellRun } from './context.ts';
 import { flashSwarm, withBoard } from './flash-swarm.ts';
@@ -51,7 +50,7 @@ export function here(command: FlashOptions): Promise<void> {
   return runWithShell(command, (_id, _file, signal) => openLocalShell(signal), oneBoard);
 }
 
-export function checkAllOptions({ id, status, rollback, monitor }: FlashOptions): void {
+function checkAllOptions({ id, status, rollback, monitor }: FlashOptions): void {
   if (id !== undefined)
     throw usageError(`--all cannot be used with a member ID; remove either ${id} or --all`);
   if (status || rollback)
@@ -88,7 +87,7 @@ async function oneBoard(run: ShellRun): Promise<FlashResult> {
     return { schemaVersion: 1, verdict: 'status', ...status };
   }
   if (command.rollback) {
-    const request = { guard: shippedGuard(), id, waitMs: command.waitMs, ...run.reporter };
+    const request = { id, waitMs: command.waitMs, ...run.reporter };
     const now = await withBoard(run, id, (shell) => rollBack({ ...request, shell }));
     return { schemaVersion: 1, verdict: 'rolled-back', ...now };
   }

@@ -26,7 +26,7 @@ import { withProgress } from './run/progress.ts';
 import type { FlashPlan, Review } from './run/steps.ts';
 import { type Session, surveySwarm } from './run/survey.ts';
 
-export interface FlashOutcome {
+interface FlashOutcome {
   readonly reports: readonly FlashReport[];
   /** Null for a single board, and for a swarm without a hub. */
   readonly hub: {
@@ -102,7 +102,7 @@ export async function withBoard<T>(
 }
 
 /** Rejects with a UserError unless the owner confirms every review. */
-export async function confirmPlan(run: FlashRun, plan: FlashPlan): Promise<void> {
+async function confirmPlan(run: FlashRun, plan: FlashPlan): Promise<void> {
   for (const review of plan.reviews) await confirmReview(run, review);
   for (const question of plan.questions) await unlessInterrupted(run.confirm(question), run.signal);
   for (const line of plan.overview) run.reporter.detail(`plan: ${line}`);

@@ -25,10 +25,9 @@ import {
 import { isPassive, isRobot } from '../../src/protocol/index.ts';
 import { usageError } from '../cli/errors.ts';
 import { FlashError } from '../shell/flash-error.ts';
-import { flashingOrder } from '../swarm-file/flashing-order.ts';
 import type { Versions } from '../swarm-file/record.ts';
 import { signatureWarnings } from '../swarm-file/signature-warnings.ts';
-import { selectedZone } from '../swarm-file/swarm-file.ts';
+import { flashingOrder, selectedZone } from '../swarm-file/swarm-file.ts';
 import { DeploymentBase, type RemoteBoard } from './base/deployment-base.ts';
 import { mqttVersions } from './base/versions.ts';
 import { settingsText } from './board/board-plan.ts';

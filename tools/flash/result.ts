@@ -5,7 +5,7 @@ import { plainLine } from '../../src/common/plain-text.ts';
 import { confirmation } from '../cli/confirm.ts';
 import { onStopSignal } from '../cli/errors.ts';
 import { printJson, withInvokedCommand } from '../cli/say.ts';
-import { withMissingSecrets } from '../keys/missing-secrets.ts';
+import { withMissingSecrets } from '../keys/secret-files.ts';
 import { FlashError } from '../shell/flash-error.ts';
 import type { FlashOptions, FlashReporter, FlashRun } from './context.ts';
 

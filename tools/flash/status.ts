@@ -6,8 +6,7 @@ import { mainBroker } from '../broker/hub-settings.ts';
 import type { BoardShell } from '../shell/board-shell.ts';
 import { selectedZone } from '../swarm-file/swarm-file.ts';
 import { type Facts, healthText, requireBoardOf } from './board/facts.ts';
-import { shippedGuard, type Verdict } from './board/guard.ts';
-import { readBoardStatus } from './board/installed-board.ts';
+import { Guard, type Verdict } from './board/guard.ts';
 import type { FlashOptions } from './context.ts';
 import { bridgeStatus, monitorPage } from './hub/monitor.ts';
 import { programVersion } from './program/program-files.ts';
@@ -19,7 +18,9 @@ export async function boardStatus(
   command: FlashOptions,
   id: string,
 ): Promise<FlashResult> {
-  const { facts, verdict } = await readBoardStatus(shell, shippedGuard());
+  const guard = await Guard.of(shell);
+  const facts = await guard.facts();
+  const verdict: Verdict = guard.isInstalled ? await guard.result() : { end: 'none' };
   const { current, previous, trial, arch, freeKib, health, program } = facts;
   const rows: [string, string][] = [
     [

@@ -2,21 +2,21 @@
 
 import type { SwarmConfig } from '../../firmware/config/index.ts';
 import { commandFor, swarmCommand } from '../../firmware/index.ts';
-import { listedRobots } from '../../src/protocol/index.ts';
+import { isPassive, listedPads, listedRobots } from '../../src/protocol/index.ts';
 import { readZoneStates } from '../client/zone-connection.ts';
+import type { ShownState, Witnesses, ZoneStates } from '../client/zone-states.ts';
+import { listedVoters } from '../members/differences.ts';
 import { errorSummary, runAsRoot } from '../shell/board-shell.ts';
 import { FlashError, unlessInterrupted } from '../shell/flash-error.ts';
-import { namedBoards } from '../swarm-file/flashing-order.ts';
-import { allZones, selectedZones } from '../swarm-file/swarm-file.ts';
+import { allZones, namedBoards, selectedZones } from '../swarm-file/swarm-file.ts';
 import { isRunning, requireBoardOf } from './board/facts.ts';
 import type { ConnectedBoard } from './board/guard.ts';
 import { confirmOrCancel, type ShellRun } from './context.ts';
 import { hasBroker, removeBroker } from './hub/broker-service.ts';
 import { Connections } from './run/connections.ts';
 import { requireMembers } from './run/load.ts';
-import { harmsOf, isAtPad, type ObservedZone } from './uninstall-effects.ts';
 
-export interface UninstallReport {
+interface UninstallReport {
   readonly id: string;
   readonly board: string;
   readonly verdict: 'uninstalled' | 'unchanged' | 'planned';
@@ -163,4 +163,55 @@ async function stopRobots(
 async function wasLastAtPad(zone: SwarmConfig, id: string): Promise<boolean> {
   const { states, witnesses } = await readZoneStates(zone);
   return isAtPad(states.get(id) ?? witnesses?.offline.get(id));
+}
+
+interface ObservedZone {
+  readonly config: SwarmConfig;
+  readonly states: ZoneStates;
+  readonly witnesses?: Witnesses | undefined;
+}
+
+interface Harm {
+  readonly what: string;
+  readonly fix: string;
+  /** False if no broker has shown which robots are running. */
+  readonly isCertain: boolean;
+}
+
+function isAtPad(state: ShownState | undefined): boolean {
+  return (state?.place ?? 'away') !== 'away';
+}
+
+function isObserved({ states, witnesses }: ObservedZone): boolean {
+  return states.size + (witnesses?.offline.size ?? 0) + (witnesses?.controllers.size ?? 0) > 0;
+}
+
+/** What uninstalling `ids` would do to the other members. */
+export function harmsOf(zone: ObservedZone, ids: readonly string[]): Harm[] {
+  const { config, states } = zone;
+  const { roster, hub } = config;
+  const isCertain = isObserved(zone);
+  const runs = ({ id }: { readonly id: string }): boolean => !isCertain || states.has(id);
+  const stays = ({ id }: { readonly id: string }): boolean => !ids.includes(id);
+  if (!listedRobots(roster).filter(runs).some(stays)) return [];
+  const harms: Harm[] = [];
+  const add = (what: string, fix: string): void => void harms.push({ what, fix, isCertain });
+  const retire = `first delete its line, and run ${swarmCommand('flash', '--all')}`;
+  if (hub !== undefined && ids.includes(hub))
+    add(
+      `the other robots would lose the broker on ${hub}`,
+      `first choose another hub, and run ${swarmCommand('flash', '--all')}`,
+    );
+  const voters = listedVoters(roster);
+  const losesMajority =
+    !voters.every(stays) && 2 * voters.filter(runs).filter(stays).length <= voters.length;
+  for (const { id, guard } of listedPads(roster)) {
+    if (ids.includes(id)) add(`no robot could charge at ${id} without its controller`, retire);
+    else if (isPassive({ guard }) && losesMajority)
+      add(`too few robots would be running to share ${id} without ${ids.join(', ')}`, retire);
+  }
+  for (const id of ids)
+    if (isAtPad(states.get(id)) && states.get(id)!.parkedBy !== undefined)
+      add(`${id} is parked on a pad, and would block it`, `first run roost resume ${id}`);
+  return harms;
 }

@@ -47,7 +47,7 @@ export async function clearRetained(config: SwarmConfig, ids: readonly string[])
     await broker.clear(topic);
 }
 
-export interface Departures {
+interface Departures {
   /** The members that the swarm no longer counts. */
   readonly removed: readonly string[];
   /** Those of them that are robots, and have not reported that they know of it. */

@@ -24,7 +24,7 @@ import { LOOPBACK_HOSTS } from '../broker/mosquitto/configuration.ts';
 import { newPassword } from '../broker/mosquitto/passwords.ts';
 import { brokerUsers } from '../broker/mosquitto/users.ts';
 import { masterPathBeside, newMasterText } from '../keys/master.ts';
-import { namedBoards } from '../swarm-file/flashing-order.ts';
+import { namedBoards } from '../swarm-file/swarm-file.ts';
 import { newTokenLine } from './monitor-files.ts';
 
 export function passwordPath({ broker }: SwarmConfig, id: string): string {

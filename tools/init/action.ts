@@ -22,7 +22,7 @@ import { usageError } from '../cli/errors.ts';
 import { say, warn, withInvokedCommand } from '../cli/say.ts';
 import { guardWarnings } from '../doctor/checked-swarm.ts';
 import { NewSecrets } from '../hub/secrets.ts';
-import { ignoreSecrets } from '../keys/missing-secrets.ts';
+import { ignoreSecrets } from '../keys/secret-files.ts';
 import { capacityWarnings } from '../plan/capacity-warnings.ts';
 import { addBroker, secureUrl } from './add-broker.ts';
 import { parseAddresses } from './addresses.ts';

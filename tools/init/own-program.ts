@@ -21,7 +21,7 @@ export interface OwnProgram {
   readonly projectFiles: Readonly<Record<string, (folder: string) => string>>;
 }
 
-export interface ProgramChoice {
+interface ProgramChoice {
   readonly board: string;
   /** The folder's `.ts` files would be CommonJS modules, so the program needs `.mts`. */
   readonly isCommonJs?: boolean | undefined;

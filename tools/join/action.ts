@@ -22,7 +22,6 @@ import {
   secretText,
   shownPath,
   sshAddressOf,
-  writeNewSecret,
 } from '../../firmware/config/index.ts';
 import { commandFor, quoted, swarmCommand } from '../../firmware/index.ts';
 import { checkScope } from '../../firmware/member/index.ts';
@@ -40,6 +39,7 @@ import {
   withReadmitted,
 } from '../keys/administrator.ts';
 import { masterPathBeside } from '../keys/master.ts';
+import { writeNew } from '../keys/secret-files.ts';
 import { DEFAULT_PATH, parseSshTarget, type SshTarget, writeBySsh } from '../keys/ssh.ts';
 import { loadRunningSwarm } from '../members/ask-swarm.ts';
 
@@ -169,20 +169,8 @@ function nextStep(path: string): string {
 }
 
 async function writeSecret(path: string, text: string, force: boolean): Promise<void> {
-  if (force) {
-    await replaceFile(dirname(path), basename(path), Buffer.from(text));
-    return;
-  }
-  try {
-    writeNewSecret(path, text);
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
-    throw new ExitError(
-      `${shownPath(path)} already exists; specify another file, or use --force to overwrite it`,
-      EXIT.usage,
-      { cause: error },
-    );
-  }
+  if (force) await replaceFile(dirname(path), basename(path), Buffer.from(text));
+  else writeNew(path, text, 'use --force to overwrite it', shownPath(path));
 }
 
 async function send(
@@ -197,7 +185,7 @@ async function send(
   });
   switch (result.end) {
     case 'written':
-      process.stderr.write(`roost: wrote ${there}, mode 0600\n`);
+      say(`wrote ${there}, mode 0600`);
       return;
     case 'exists':
       throw usageError(
@@ -263,8 +251,8 @@ async function accept(config: SwarmConfig, options: JoinOptions): Promise<void> 
   const path = keyPath(config.key.file, file.member);
   refuseOverSwarmKey(path, config.key.file);
   await writeSecret(path, `${text}\n`, options.force ?? false);
-  process.stderr.write(
-    `roost: saved the key of ${file.member} to ${shownPath(path)}; if ${file.member} is running, restart it\n`,
+  say(
+    `saved the key of ${file.member} to ${shownPath(path)}; if ${file.member} is running, restart it`,
   );
 }
 

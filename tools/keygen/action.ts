@@ -1,7 +1,7 @@
 /** `roost keygen`: creates a swarm key, a master key or a release key. It never overwrites one. */
 
 import { createPrivateKey } from 'node:crypto';
-import { newKeyText, writeNewSecret } from '../../firmware/config/index.ts';
+import { newKeyText } from '../../firmware/config/index.ts';
 import { pathArgument, quoted } from '../../firmware/index.ts';
 import {
   newReleaseKeyText,
@@ -9,8 +9,9 @@ import {
   RELEASE_KEY_FILE,
   readReleaseKey,
 } from '../../firmware/update/index.ts';
-import { EXIT, ExitError, usageError } from '../cli/errors.ts';
+import { usageError } from '../cli/errors.ts';
 import { newMasterText } from '../keys/master.ts';
+import { writeNew } from '../keys/secret-files.ts';
 
 interface Options {
   /** Defaults to swarm.key, swarm.master or release.key. `-` prints the key. */
@@ -74,16 +75,4 @@ function releaseKey(path: string, publicOnly: boolean): void {
 
 function swarmFileLine(publicKey: string): string {
   return `update: { publicKey: "${publicKey}" }`;
-}
-
-/** `hint` tells the user what else to do if the file exists. */
-export function writeNew(path: string, text: string, hint: string): void {
-  try {
-    writeNewSecret(path, text);
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
-    throw new ExitError(`${path} already exists; specify another file, or ${hint}`, EXIT.usage, {
-      cause: error,
-    });
-  }
 }

@@ -13,7 +13,7 @@ import { isLoopbackHost, memberAddresses } from '../../firmware/radio/index.ts';
 import { formatDuration } from '../../src/common/format.ts';
 import { hasController, memberOf, padOf } from '../../src/protocol/index.ts';
 import { knownAddress } from '../shell/ssh/known-address.ts';
-import { flashingOrder } from '../swarm-file/flashing-order.ts';
+import { flashingOrder } from '../swarm-file/swarm-file.ts';
 
 export interface Step {
   readonly why: string;

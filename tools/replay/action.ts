@@ -2,9 +2,9 @@
 
 import { statSync } from 'node:fs';
 import { version } from '../../firmware/index.ts';
-import type { Difference } from '../../sim/replay/index.ts';
 import {
   changesOf,
+  type Difference,
   linesOf,
   type ReplayResult,
   TraceError,
@@ -12,6 +12,7 @@ import {
 } from '../../sim/replay/index.ts';
 import { plural } from '../../src/common/format.ts';
 import { EXIT, ExitError } from '../cli/errors.ts';
+import { say } from '../cli/say.ts';
 
 interface Options {
   readonly trace: string;
@@ -28,14 +29,10 @@ export async function run({ trace, member, json }: Options): Promise<void> {
     );
   const result = await replay(trace, member ?? null);
   if (result.cutLine !== null)
-    process.stderr.write(
-      `roost: ${trace}:${result.cutLine}: ignoring the last line, which is truncated\n`,
-    );
+    say(`${trace}:${result.cutLine}: ignoring the last line, which is truncated`);
   const others = result.recordedWith.filter((other) => other !== version);
   if (others.length > 0)
-    process.stderr.write(
-      `roost: ${trace} was recorded with Roost ${others.join(', ')}, but this is Roost ${version}\n`,
-    );
+    say(`${trace} was recorded with Roost ${others.join(', ')}, but this is Roost ${version}`);
   const { lives: incarnations, steps, outputs, differences } = result;
   process.stdout.write(
     json

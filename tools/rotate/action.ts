@@ -32,7 +32,7 @@ import { keyRecipients, type RotationEnd, rotate } from '../keys/rotation.ts';
 import { openZoneRadio } from '../keys/zone-radio.ts';
 import { loadRunningSwarm } from '../members/ask-swarm.ts';
 
-export interface RotateOptions extends SwarmOptions {
+interface RotateOptions extends SwarmOptions {
   /** With `roost revoke`: the members that do not get the new key. */
   readonly ids?: readonly string[];
   readonly master?: string;

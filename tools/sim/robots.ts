@@ -9,7 +9,7 @@ import { allRobots } from '../../src/protocol/index.ts';
 import { usageError } from '../cli/errors.ts';
 import { batteryOf } from '../plan/battery.ts';
 import { DUTY_DEFAULTS, timesOf } from '../plan/duty-defaults.ts';
-import type { RobotFlags } from './robot-options.ts';
+import type { RobotFlags } from './scenario-options.ts';
 
 const DEFAULT_IDLE_MS = 60_000;
 const DURATIONS = ['work', 'charge', 'drive', 'job', 'idle'] as const;

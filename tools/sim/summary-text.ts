@@ -1,6 +1,5 @@
 /** Formats the failures and the summary of simulated runs as text. */
 
-import type { UncheckedGuarantee } from '../../sim/campaign/index.ts';
 import {
   describeCauses,
   describeExceptions,
@@ -10,6 +9,7 @@ import {
   outcomeWarning,
   type SeedFailure,
   type Summary,
+  type UncheckedGuarantee,
   verdictText,
 } from '../../sim/campaign/index.ts';
 import { SOMETIMES, verdictOf } from '../../sim/checks/index.ts';

@@ -30,7 +30,7 @@ import { batteryWarnings, fleetBatteries } from '../plan/battery.ts';
 import { HOW_TO_DESCRIBE, missingPresetWarnings } from '../plan/duty-defaults.ts';
 import type { ScenarioFlags } from './scenario-options.ts';
 
-export interface SwarmZone {
+interface SwarmZone {
   readonly scenario: Scenario;
   /** By the robots' position, with --battery applied. */
   readonly batteries: readonly (Battery | undefined)[];

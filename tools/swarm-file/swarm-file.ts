@@ -1,7 +1,8 @@
-/** The swarm file as flashing sees it. All functions throw a ConfigError if it is invalid. */
+/** The swarm file as flashing sees it, and its boards. Reading throws a ConfigError if it is invalid. */
 
 import {
   applySettings,
+  boardOf,
   type LoadOptions,
   loadSwarm,
   loadZones,
@@ -10,6 +11,7 @@ import {
   type SwarmConfig,
   withoutZone,
 } from '../../firmware/config/index.ts';
+import { hasController, listedPads, listedRobots } from '../../src/protocol/index.ts';
 
 /** With a planned `text` or `plannedLock`, it describes the swarm as it will be. */
 export interface SwarmFile extends Pick<LoadOptions, 'text' | 'plannedLock'> {
@@ -63,4 +65,29 @@ export function selectedZones({
 
 export function allZones(file: SwarmFile): readonly SwarmConfig[] {
   return selectedZones({ ...file, set: withoutZone(file.set) });
+}
+
+/**
+ * Robots in swarm file order, then pads with a board. Visitors are skipped, since they may be
+ * in another zone.
+ */
+export function flashingOrder(
+  config: Pick<SwarmConfig, 'roster' | 'hostedPads'>,
+  without: readonly string[],
+): string[] {
+  const { roster } = config;
+  const withBoard = [
+    ...listedRobots(roster).filter(({ visitor }) => !visitor),
+    ...listedPads(roster).filter(hasController),
+  ];
+  return withBoard
+    .map(({ id }) => id)
+    .filter((id) => boardOf(config, id) === id && !without.includes(id));
+}
+
+/** Like `flashingOrder`. With a hub, identical robots are left to be flashed one by one. */
+export function namedBoards(config: SwarmConfig, without: readonly string[]): string[] {
+  const { roster, anonymous, hub } = config;
+  const slots = anonymous && hub !== undefined ? roster.robots.map(({ id }) => id) : [];
+  return flashingOrder(config, [...without, ...slots]);
 }

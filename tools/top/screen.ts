@@ -5,8 +5,7 @@ import { type Screen, screen } from '../../monitor/top/screen.ts';
 import { applyKey, INITIAL_STATE, type TopState } from '../../monitor/top/state.ts';
 import type { SwarmView } from '../../monitor/view/view.ts';
 import { withAdvice } from '../cli/advice.ts';
-import type { Key } from '../cli/full-screen.ts';
-import { FullScreen, painter } from '../cli/full-screen.ts';
+import { FullScreen, type Key, painter } from '../cli/full-screen.ts';
 
 interface TopScreenOptions {
   readonly stdin: ReadStream;

@@ -6,8 +6,13 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { BoardConfig, SwarmConfig } from '../../firmware/config/index.ts';
-import { configError, shownPath, writeNewKey } from '../../firmware/config/index.ts';
+import {
+  type BoardConfig,
+  configError,
+  type SwarmConfig,
+  shownPath,
+  writeNewKey,
+} from '../../firmware/config/index.ts';
 import { onFile, quoted } from '../../firmware/index.ts';
 import { type OwnBroker, startBroker } from './broker.ts';
 import { announceTrial, forgetRealSwarm } from './running-trial.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { harmsOf } from '../../../tools/flash/uninstall-effects.ts';
+import { harmsOf } from '../../../tools/flash/uninstall.ts';
 import { selectedZone } from '../../../tools/swarm-file/swarm-file.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 

@@ -177,7 +177,7 @@ export class RobotBench extends BoardBench<RobotBoard, RobotDevices> {
   }
 }
 
-export interface Move {
+interface Move {
   readonly wheels: Wheels;
   readonly drive: 'forward' | 'backward';
   readonly speedPercent: number;
@@ -189,7 +189,7 @@ export interface Move {
   readonly isSilent?: boolean;
 }
 
-export type MoveEnd =
+type MoveEnd =
   /** `forMs` has elapsed. */
   | 'time'
   /** The `until` condition was met. */
@@ -203,7 +203,7 @@ export type MoveEnd =
   /** The operator stopped the move. */
   | 'stopped';
 
-export class MoveMonitor {
+class MoveMonitor {
   private readonly move: Move;
   private readonly limitAmps: number;
   private readonly untilMs: number;

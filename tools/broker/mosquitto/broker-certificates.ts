@@ -4,12 +4,11 @@ import { createPrivateKey, generateKeyPairSync, randomBytes, X509Certificate } f
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { isIP } from 'node:net';
 import { join } from 'node:path';
-import { shownPath, writeNewSecret } from '../../../firmware/config/index.ts';
+import { type SwarmConfig, shownPath, writeNewSecret } from '../../../firmware/config/index.ts';
 import { UserError } from '../../../firmware/index.ts';
 import { writeAtomically } from '../../../firmware/store/index.ts';
 import type { CertificateRequest, KeyPair } from './certificate-request.ts';
 import { issue } from './issue.ts';
-import type { SetUpOptions } from './set-up-options.ts';
 
 export const YEAR_MS = 365.25 * 24 * 3600 * 1000;
 /** A board without a battery-backed clock or a time server may start in 1970. */
@@ -226,4 +225,17 @@ function pairOf(
     notAfter: new Date(nowMs + YEARS[request.issuer ? 'server' : 'authority'] * YEAR_MS),
   });
   return { certificate, key: request.key };
+}
+
+export interface SetUpOptions {
+  /** All zones that use this broker. */
+  readonly zones: readonly SwarmConfig[];
+  /** The first zone, which supplies the swarm's name and file. */
+  readonly config: SwarmConfig;
+  /** Absolute. */
+  readonly folder: string;
+  /** The names and addresses of the broker's machine. The first is the primary one. */
+  readonly hosts: readonly string[];
+  readonly port: number;
+  readonly nowMs: number;
 }

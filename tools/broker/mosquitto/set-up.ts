@@ -9,11 +9,10 @@ import { join } from 'node:path';
 import { shownPath, writeNewSecret } from '../../../firmware/config/index.ts';
 import { writeAtomically } from '../../../firmware/store/index.ts';
 import { withSections } from './acl.ts';
-import { ensureCertificates } from './broker-certificates.ts';
+import { ensureCertificates, type SetUpOptions } from './broker-certificates.ts';
 import { configurationText, excludesRemoteMembers } from './configuration.ts';
 import { newPassword, passwordLine, usersIn } from './passwords.ts';
 import { readmeText } from './readme.ts';
-import type { SetUpOptions } from './set-up-options.ts';
 import { type BrokerUser, brokerUsers } from './users.ts';
 
 interface SetUpReport {

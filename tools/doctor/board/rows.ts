@@ -65,7 +65,7 @@ export const queryProgram: QueryProgram = (program, args) => {
   }
 };
 
-export interface HardwareNeeds {
+interface HardwareNeeds {
   readonly gpio: boolean;
   /** The names of hwmon chips. */
   readonly sensors: readonly string[];

@@ -19,11 +19,8 @@ import {
   runAsRoot,
 } from '../../shell/board-shell.ts';
 import { FlashError } from '../../shell/flash-error.ts';
-import { etcTar } from '../../shell/tar-stream.ts';
+import { type EtcFile, etcTar } from '../../shell/tar-stream.ts';
 import { type Facts, parseFacts } from './facts.ts';
-
-/** The guard's files by name. `slots` is the program. */
-export type GuardFiles = ReadonlyMap<string, Buffer>;
 
 export type Verdict =
   | { readonly end: 'good'; readonly deployment: number }
@@ -50,31 +47,27 @@ const LEAVE = 'case $1 in /tmp/roost-guard-*) rm -rf "$1" ;; esac';
 
 const FOLDER = join(import.meta.dirname, '../../../firmware/system/guard');
 
-/** Reads the guard shipped with this program, for boards that have none yet. */
-export function shippedGuard(folder: string = FOLDER): GuardFiles {
-  const names = readdirSync(folder).filter((name) => statSync(join(folder, name)).isFile());
-  return new Map(names.map((name) => [name, readFileSync(join(folder, name))]));
+/** The files of this program's guard, for a board that has none yet. `slots` is the program. */
+function shippedGuard(): EtcFile[] {
+  return readdirSync(FOLDER)
+    .filter((name) => statSync(join(FOLDER, name)).isFile())
+    .map((path) => ({ path, content: readFileSync(join(FOLDER, path)), isSecret: false }));
 }
 
 export class Guard {
   private readonly shell: BoardShell;
-  private readonly own: GuardFiles;
   private folder: string | null = null;
   isInstalled: boolean;
 
-  private constructor(shell: BoardShell, own: GuardFiles, isInstalled: boolean) {
+  private constructor(shell: BoardShell, isInstalled: boolean) {
     this.shell = shell;
-    this.own = own;
     this.isInstalled = isInstalled;
   }
 
-  /**
-   * `own` is the guard to use on a bare board. Rejects with a FlashError if the board is
-   * unreachable.
-   */
-  static async of(shell: BoardShell, own: GuardFiles = shippedGuard()): Promise<Guard> {
+  /** Rejects with a FlashError if the board is unreachable. */
+  static async of(shell: BoardShell): Promise<Guard> {
     const { stdout } = await runAsRoot(shell, IS_INSTALLED);
-    return new Guard(shell, own, stdout.trim() === 'yes');
+    return new Guard(shell, stdout.trim() === 'yes');
   }
 
   /** Read-only, even on a bare board. */
@@ -171,8 +164,7 @@ export class Guard {
   }
 
   private async upload(): Promise<void> {
-    const files = [...this.own].map(([path, content]) => ({ path, content, isSecret: false }));
-    const ran = await this.shell.run(MAKE_FOLDER, { asRoot: true, input: etcTar(files) });
+    const ran = await this.shell.run(MAKE_FOLDER, { asRoot: true, input: etcTar(shippedGuard()) });
     const folder = ran.stdout.trim();
     if (!folder.startsWith('/tmp/')) throw this.refusal('tmp', ran);
     this.folder = folder;
@@ -180,13 +172,10 @@ export class Guard {
 
   private async query(command: string): Promise<string> {
     if (this.isInstalled || this.folder !== null) return (await this.call([command])).stdout;
-    const script = this.own.get('slots');
-    if (script === undefined)
-      throw new Error('the slots script is missing from this Roost installation');
     const ran = await this.shell.run('exec sh -s -- "$@"', {
       args: [command],
       asRoot: true,
-      input: script,
+      input: readFileSync(join(FOLDER, 'slots')),
     });
     if (ran.code !== 0) throw this.refusal(command, ran);
     return ran.stdout;

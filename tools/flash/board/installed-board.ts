@@ -1,4 +1,4 @@
-/** Operations on an already flashed board: reading its status, and rolling it back. */
+/** Operations on an already flashed board: reading its files, and rolling it back. */
 
 import { formatDuration } from '../../../src/common/format.ts';
 import { pollFor } from '../../cli/polling.ts';
@@ -7,17 +7,7 @@ import { FlashError } from '../../shell/flash-error.ts';
 import { MEMBER_ENV, TRACKED } from '../etc/etc-files.ts';
 import { lockBoard } from './board-lock.ts';
 import { type Facts, healthText, isRunning } from './facts.ts';
-import { Guard, type GuardFiles, type Verdict } from './guard.ts';
-
-/** Read-only. Rejects with a FlashError. */
-export async function readBoardStatus(
-  shell: BoardShell,
-  own: GuardFiles,
-): Promise<{ readonly facts: Facts; readonly verdict: Verdict }> {
-  const guard = await Guard.of(shell, own);
-  const facts = await guard.facts();
-  return { facts, verdict: guard.isInstalled ? await guard.result() : { end: 'none' } };
-}
+import { Guard } from './guard.ts';
 
 /** A file of the installed configuration, or null. Rejects with a FlashError. */
 export async function readInstalled(
@@ -44,7 +34,6 @@ export async function isTracked(shell: BoardShell): Promise<boolean> {
 
 interface RollBackRequest {
   readonly shell: BoardShell;
-  readonly guard: GuardFiles;
   readonly id: string;
   /** How long the member has to start again. */
   readonly waitMs: number;
@@ -71,7 +60,7 @@ export async function rollBack(request: RollBackRequest): Promise<RolledBack> {
   const { shell, id, log } = request;
   const held = await lockBoard(shell);
   try {
-    const guard = await Guard.of(shell, request.guard);
+    const guard = await Guard.of(shell);
     const { current, previous, id: there, trial } = await guard.facts();
     const refuse = (what: string): never => {
       throw new FlashError('refused', `${shell.shown}: ${what}; nothing was changed`);

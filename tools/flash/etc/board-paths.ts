@@ -127,7 +127,7 @@ export function withoutBatteries(zone: Settings): Settings {
 }
 
 /** Keeps every other byte, so that adding the setting to a deployed file changes no board. */
-export function textWithoutBatteries(text: string, zone: Settings): string {
+function textWithoutBatteries(text: string, zone: Settings): string {
   if (batteryPaths(zone).length === 0) return text;
   const editor = new Editor('', text);
   if (editor.remove(batteryPaths(zone))) return editor.text;

@@ -47,8 +47,7 @@ import type { SecretSources } from '../program/private-files.ts';
 import { NO_PROGRAM, type Program, programOf } from '../program/program-files.ts';
 import { accessFiles, assertDeployable } from './access.ts';
 import { type Change, newText } from './board-paths.ts';
-import { boardKey } from './member-key.ts';
-import { type NamedFiles, type NamedFilesRequest, namedFiles } from './named-files.ts';
+import { boardKey, type NamedFiles, type NamedFilesRequest, namedFiles } from './named-files.ts';
 
 export const MEMBER_ENV = 'member.env';
 /** Absent from `member.env` if a release that keeps no record (base/record.ts) flashed the board. */

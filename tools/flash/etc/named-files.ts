@@ -2,16 +2,20 @@
  * Collects the files that one zone of a swarm file names, and rewrites their paths for the board.
  */
 
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { isMap, isSeq, parseDocument } from 'yaml';
 import {
+  ADMINISTRATOR_ID,
   completeHubPads,
   configError,
   deriveSettings,
+  findMember,
+  formatKeyFile,
   hostedKeyPath,
   IDENTICAL_ID,
   isWired,
+  keyPath,
   measuredEntry,
   notifyPaths,
   type Path,
@@ -22,16 +26,19 @@ import {
   shownPath,
   valueAt,
 } from '../../../firmware/config/index.ts';
+import { commandFor } from '../../../firmware/index.ts';
+import { loadKeyFile, memberMismatch } from '../../../firmware/member/index.ts';
 import {
   brokerCredentials,
   MONITOR_USER,
   memberCredentials,
 } from '../../../firmware/mqtt/index.ts';
 import { TOKENS_FILE, tokensPath, usesHub } from '../../broker/hub-settings.ts';
+import { memberFile, openAdministrator, stillRevoked } from '../../keys/administrator.ts';
+import { masterPathBeside } from '../../keys/master.ts';
 import type { EtcFile } from '../../shell/tar-stream.ts';
 import type { SwarmFile } from '../../swarm-file/swarm-file.ts';
 import { BoardPaths, type Change, changedText, newText, withoutBatteries } from './board-paths.ts';
-import { boardKey } from './member-key.ts';
 
 /** The board's file for a key that the administrator takes from the environment. */
 const KEY_FILE = 'swarm.key';
@@ -204,4 +211,61 @@ function contentOf(path: string): Buffer {
       'correct the path in the swarm file',
     );
   }
+}
+
+interface BoardKey {
+  /** The content of the board's key file, with a trailing newline. */
+  readonly text: string;
+  /** A warning for the user, or null. */
+  readonly warning: string | null;
+}
+
+/**
+ * The member's own key if it can be derived, and otherwise a copy of the key file. Throws ConfigError
+ * if there is no key for this member, or the member was revoked.
+ */
+export function boardKey(
+  config: SwarmConfig,
+  id: string,
+  env: NodeJS.ProcessEnv = process.env,
+): BoardKey {
+  // Identical robots share one key, because per-member keys need names.
+  const own = config.anonymous && id === IDENTICAL_ID ? null : ownKey(config, id, env);
+  if (own !== null) return own;
+  const copied = loadKeyFile(config, ADMINISTRATOR_ID, env);
+  const mismatch = memberMismatch(copied, config, id);
+  if (mismatch) throw mismatch;
+  const warning =
+    copied.member === id
+      ? null
+      : `${id} gets a copy of the shared swarm key, so it cannot take part in key rotation; to give it its own key, run ` +
+        'roost keygen --master and flash again (see docs/reference/without-hub.md)';
+  return { text: `${formatKeyFile(copied)}\n`, warning };
+}
+
+/**
+ * Derives the key from the master key, or reads the member's file written by `roost join`. Returns
+ * null if neither exists.
+ */
+function ownKey(config: SwarmConfig, id: string, env: NodeJS.ProcessEnv): BoardKey | null {
+  if ('env' in config.key) return null;
+  const { file } = config.key;
+  const swarms = keyPath(file, ADMINISTRATOR_ID);
+  if (existsSync(swarms) && existsSync(masterPathBeside(swarms))) {
+    const administrator = openAdministrator(config, null, env);
+    const member = findMember(config, id);
+    if (stillRevoked(administrator.file, config.roster).includes(member))
+      throw configError(
+        shownPath(swarms),
+        `${id} was revoked`,
+        `if the robot was replaced or recovered, run ${commandFor('join', id, '--readmit --out -')} and flash again; otherwise delete its line`,
+      );
+    return { text: `${formatKeyFile(memberFile(administrator, member))}\n`, warning: null };
+  }
+  const members = keyPath(file, id);
+  if (members === swarms || !existsSync(members)) return null;
+  const given = loadKeyFile(config, id, env);
+  const mismatch = memberMismatch(given, config, id);
+  if (mismatch) throw mismatch;
+  return { text: `${formatKeyFile(given)}\n`, warning: null };
 }

@@ -20,7 +20,7 @@ import { runBash } from './survey.ts';
 
 /** The options of a newly enabled monitor. A board has no screen, so its page is for the network. */
 export const NEW_MONITOR_OPTIONS = '--host 0.0.0.0';
-export const MONITOR_PORT = 8080;
+const MONITOR_PORT = 8080;
 
 /** The address at which SSH reached the board, then all of its addresses. */
 const ADDRESSES = 'set -- $SSH_CONNECTION; echo $3 $(hostname -I)';
@@ -31,7 +31,7 @@ export async function networkAddress(shell: BoardShell): Promise<string | null> 
   return addresses.find((address) => !isLoopbackHost(address)) ?? null;
 }
 
-export function monitorOption(options: string, name: string): string | undefined {
+function monitorOption(options: string, name: string): string | undefined {
   return [...options.matchAll(new RegExp(`--${name}[= ]+([^\\s"']+)`, 'g'))].at(-1)?.[1];
 }
 

@@ -304,7 +304,7 @@ const PRIVATE_ENTRY =
   /(^|\/)((swarm|release|ca)\.key|[^/]+\.(master|password)|roost\.passwd|notify\.url|tokens)$/;
 
 /** The start of a gzip file's content, or null. A backup of the swarm's directory may have any name. */
-export function gzipHead(content: Buffer): Buffer | null {
+function gzipHead(content: Buffer): Buffer | null {
   if (content[0] !== 0x1f || content[1] !== 0x8b) return null;
   try {
     const head = content.subarray(0, GZIP_HEAD_BYTES);
@@ -316,7 +316,7 @@ export function gzipHead(content: Buffer): Buffer | null {
 }
 
 /** Whether a zip file lists an entry with the name of one of Roost's secrets. */
-export function isZipOfSecrets(content: Buffer): boolean {
+function isZipOfSecrets(content: Buffer): boolean {
   if (content.toString('latin1', 0, 4) !== 'PK\x03\x04') return false;
   const tail = content.subarray(-ZIP_TAIL_BYTES);
   for (let at = tail.indexOf(ZIP_ENTRY); at >= 0; at = tail.indexOf(ZIP_ENTRY, at)) {

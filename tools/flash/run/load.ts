@@ -11,9 +11,14 @@ import { swarmCommand } from '../../../firmware/index.ts';
 import { MONITOR_USER } from '../../../firmware/mqtt/index.ts';
 import { TOKENS_FILE, usesHub } from '../../broker/hub-settings.ts';
 import { type NewSecrets, passwordPath } from '../../hub/secrets.ts';
-import { ignoreSecrets } from '../../keys/missing-secrets.ts';
-import { namedBoards } from '../../swarm-file/flashing-order.ts';
-import { allZones, namedHub, selectedZone, selectedZones } from '../../swarm-file/swarm-file.ts';
+import { ignoreSecrets } from '../../keys/secret-files.ts';
+import {
+  allZones,
+  namedBoards,
+  namedHub,
+  selectedZone,
+  selectedZones,
+} from '../../swarm-file/swarm-file.ts';
 import type { FlashOptions, FlashRun } from '../context.ts';
 import type { Etc } from '../etc/etc-files.ts';
 import { reportNotes } from '../program/notes.ts';

@@ -141,7 +141,7 @@ function cmdlineFile({ cmdline }: Card, { settings }: CardRequest): PlannedFile[
  * A double-quoted YAML scalar. A JSON string is valid YAML except for the characters that YAML
  * considers non-printable, which are escaped here.
  */
-export function yamlText(text: string): string {
+function yamlText(text: string): string {
   return JSON.stringify(text).replace(
     /[\u007f-\u009f\u2028\u2029\ufeff\ufffe\uffff]/g,
     (character) => {

@@ -21,7 +21,6 @@ import {
   SCRIPT_NAME,
 } from './card-request.ts';
 import { systemScript } from './system-setup.ts';
-import { WIPE } from './wipe.ts';
 
 const STATE_FOLDER = '/var/lib/roost-first-boot';
 const UNIT = 'roost-first-boot.service';
@@ -45,6 +44,17 @@ RestartSec=${RETRY_S}
 
 [Install]
 WantedBy=multi-user.target`;
+
+/** The shell function `wipe FILE`. A missing file is not an error. */
+export const WIPE = `# Overwrites and removes a file. Old data may remain in the flash chip, but a card reader cannot access it.
+wipe() {
+  [ -f "$1" ] || return 0
+  wipe_blocks=$(($(stat -c %s "$1") / 4096 + 1))
+  dd if=/dev/zero of="$1" bs=4096 count="$wipe_blocks" conv=notrunc,fsync 2>/dev/null || true
+  rm -f "$1"
+  sync -f "$(dirname "$1")" || sync
+}
+`;
 
 export function firstBootScript(request: CardRequest): string {
   const { id, job, waitMs, settings, etcTar } = request;

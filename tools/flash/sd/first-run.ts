@@ -22,9 +22,9 @@ import {
   textFile,
   type Writer,
 } from './card-request.ts';
+import { WIPE } from './first-boot.ts';
 import { withoutTokens, withRegion } from './system-setup.ts';
 import type { Wifi } from './wifi.ts';
-import { WIPE } from './wipe.ts';
 
 const RUN_NAME = 'firstrun.sh';
 const KEYFILE_NAME = 'wifi.nmconnection';
@@ -95,7 +95,7 @@ addr-gen-mode=default
 }
 
 /** Encodes text as a keyfile byte list. Keyfiles also accept plain text, but not every string. */
-export function keyfileBytes(text: string): string {
+function keyfileBytes(text: string): string {
   return [...Buffer.from(text)].map((byte) => `${byte};`).join('');
 }
 

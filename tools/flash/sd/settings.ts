@@ -61,7 +61,7 @@ export function checkHost(host: string): string {
   );
 }
 
-export function canCreateUser(user: string): boolean {
+function canCreateUser(user: string): boolean {
   return !TAKEN.has(user) && /^[a-z][a-z0-9-]{0,31}$/.test(user);
 }
 

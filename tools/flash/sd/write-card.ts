@@ -12,6 +12,7 @@ import {
   renameSync,
   rmdirSync,
   rmSync,
+  statSync,
   writeSync,
 } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -23,7 +24,6 @@ import { FlashError } from '../../shell/flash-error.ts';
 import type { Card } from './card.ts';
 import { PAYLOAD_FOLDER, type PlannedFile, REPORT_NAME } from './card-request.ts';
 import { bytesOf, type CardPlan } from './plan.ts';
-import { wipeFile } from './wipe.ts';
 
 /** Space left free for a kernel upgrade and the first boot's log. */
 const SPARE_BYTES = 40 * 1024 * 1024;
@@ -156,4 +156,21 @@ function commitFile(folder: string, { path, isSecret }: PlannedFile): void {
   if (isSecret) wipeFile(target);
   renameSync(`${target}${PART}`, target);
   flushFolder(dirname(target));
+}
+
+/**
+ * Overwrites and removes a secret, if it exists. The flash controller writes to other cells, so this
+ * protects against a card reader, but not against reading the bare chip. Throws the system error.
+ */
+export function wipeFile(path: string): void {
+  const size = statSync(path, { throwIfNoEntry: false })?.size;
+  if (size === undefined) return;
+  const file = openSync(path, 'r+');
+  try {
+    writeSync(file, Buffer.alloc(size));
+    fsyncSync(file);
+  } finally {
+    closeSync(file);
+  }
+  rmSync(path);
 }

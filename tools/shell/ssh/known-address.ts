@@ -12,9 +12,13 @@ import {
 } from '../../../firmware/config/index.ts';
 import { UserError } from '../../../firmware/index.ts';
 import { memberOf } from '../../../src/protocol/index.ts';
-import { namedBoards } from '../../swarm-file/flashing-order.ts';
 import { readRecord, updateRecord } from '../../swarm-file/record.ts';
-import { type SwarmFile, selectedZone, selectedZones } from '../../swarm-file/swarm-file.ts';
+import {
+  namedBoards,
+  type SwarmFile,
+  selectedZone,
+  selectedZones,
+} from '../../swarm-file/swarm-file.ts';
 import { FlashError } from '../flash-error.ts';
 
 export interface AddressOptions extends Partial<SwarmFile> {

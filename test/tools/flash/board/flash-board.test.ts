@@ -152,7 +152,7 @@ test('a package with a modified file is refused', async () => {
 
 test('the status shows both deployments and the reason of a manual rollback', async () => {
   const { shell, commands } = boardWith(RUNNING);
-  await rollBack({ shell, guard: new Map(), id: 'r1', waitMs: 1000, log: () => {} });
+  await rollBack({ shell, id: 'r1', waitMs: 1000, log: () => {} });
   const result = commands
     .find((line) => line.startsWith('rollback'))!
     .replace('rollback', 'rolled-back 2');

@@ -8,7 +8,7 @@ import { Connections } from '../../../../tools/flash/run/connections.ts';
 import { rollOut } from '../../../../tools/flash/run/rollout.ts';
 import type { BoardShell, RunOptions } from '../../../../tools/shell/board-shell.ts';
 import { FlashError } from '../../../../tools/shell/flash-error.ts';
-import { flashingOrder } from '../../../../tools/swarm-file/flashing-order.ts';
+import { flashingOrder } from '../../../../tools/swarm-file/swarm-file.ts';
 
 const WELL = { pid: '7', radio: 'joined', store: 'ok', body: 'ok' };
 

@@ -1,4 +1,4 @@
-/** Keeps a swarm's secrets out of Git, and names those that a copy of its folder therefore lacks. */
+/** A folder's secrets: creates them, keeps them out of Git, and names those that a copy lacks. */
 
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -8,11 +8,13 @@ import {
   loadZones,
   type SwarmConfig,
   shownPath,
+  writeNewSecret,
 } from '../../firmware/config/index.ts';
 import { ConfigError } from '../../firmware/index.ts';
 import { RELEASE_KEY_FILE } from '../../firmware/update/index.ts';
 import { hasGeneratedCredentials, tokensPath, usesHub } from '../broker/hub-settings.ts';
 import { brokerUsers } from '../broker/mosquitto/users.ts';
+import { EXIT, ExitError } from '../cli/errors.ts';
 import { masterPathBeside } from './master.ts';
 
 /** If `error` is about one missing secret, returns an error that also names the others. */
@@ -84,4 +86,16 @@ export function ignoreSecrets(folder: string, more: readonly string[]): string |
   const gap = present === '' ? '' : present.endsWith('\n') ? '\n' : '\n\n';
   writeFileSync(path, `${gap}${[GITIGNORE_HEADER, ...missing].join('\n')}\n`, { flag: 'a' });
   return path;
+}
+
+/** `hint` tells the user what else to do if the file exists. */
+export function writeNew(path: string, text: string, hint: string, shown = path): void {
+  try {
+    writeNewSecret(path, text);
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
+    throw new ExitError(`${shown} already exists; specify another file, or ${hint}`, EXIT.usage, {
+      cause: error,
+    });
+  }
 }
