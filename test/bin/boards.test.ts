@@ -5,23 +5,9 @@ import { join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { shippedBoardFile } from '../../firmware/settings/default-boards.ts';
-import { scratchFolder } from '../support/scratch.ts';
-import { roostHere } from './roost-here.ts';
-import type { Outcome } from './run-roost.ts';
+import { caseFolder, shown } from './case-folder.ts';
 
-const folder = scratchFolder();
-let count = 0;
-let cwd: string;
-
-beforeEach(() => {
-  count += 1;
-  cwd = join(folder, `case${count}`);
-  mkdirSync(cwd);
-});
-
-const here = (...args: string[]) => roostHere(args, { cwd });
-const shown = ({ code, stdout, stderr }: Outcome) =>
-  `\n${stdout}${stderr}exit ${code}\n`.replaceAll(`${cwd}/`, '');
+const { at, here, textOf } = caseFolder();
 
 describe('init', () => {
   test('writes a separate board file for each member', async () => {
@@ -30,7 +16,7 @@ describe('init', () => {
       "roost: wrote orchard/swarm.yaml, orchard/swarm.schema.json, orchard/swarm.key, orchard/boards/r1.yaml, orchard/boards/r2.yaml, orchard/boards/board-robot.schema.json, orchard/boards/p1.yaml, orchard/boards/p2.yaml, orchard/boards/board-pad.schema.json, orchard/.gitignore
       "
     `);
-    const boards = join(cwd, 'orchard/boards');
+    const boards = at('orchard/boards');
     expect(readdirSync(boards).sort()).toEqual([
       'board-pad.schema.json',
       'board-robot.schema.json',
@@ -77,7 +63,7 @@ describe('init', () => {
     [['--robots', '2'], { r1: ['p1'], r2: ['p2'] }],
   ])('with %j, each shuttle gets its own pad', async (options, pads) => {
     await here('init', '--board', 'pi', ...options);
-    const { robots } = parse(readFileSync(join(cwd, 'swarm.yaml'), 'utf8'));
+    const { robots } = parse(textOf('swarm.yaml'));
     expect(robots).toMatchObject(Object.entries(pads).map(([id, pads]) => ({ id, pads })));
   });
 
@@ -89,7 +75,7 @@ describe('init', () => {
       exit 2
       "
     `);
-    expect(readdirSync(cwd)).toEqual([]);
+    expect(readdirSync(at())).toEqual([]);
   });
 
   test('--board pi writes Raspberry Pi board files', async () => {
@@ -121,15 +107,15 @@ describe('init', () => {
 
   test('writes no board file for a pad without a controller', async () => {
     await here('init', '.', '--swarm', 'grove', '--board', 'uno-ina219', '--guard', 'robots');
-    expect(readdirSync(join(cwd, 'boards')).sort()).toEqual(['board-robot.schema.json', 'r1.yaml']);
+    expect(readdirSync(at('boards')).sort()).toEqual(['board-robot.schema.json', 'r1.yaml']);
     const { code, stdout } = await here('check');
     expect(code).toBe(0);
     expect(stdout).toContain('  board p1   nothing is wired to it\n');
   });
 
   test('writes nothing if a board file already exists', async () => {
-    mkdirSync(join(cwd, 'boards'));
-    writeFileSync(join(cwd, 'boards/r1.yaml'), 'mine');
+    mkdirSync(at('boards'));
+    writeFileSync(at('boards/r1.yaml'), 'mine');
     const outcome = await here('init', '.', '--swarm', 'grove', '--board', 'uno');
     expect(shown(outcome)).toMatchInlineSnapshot(`
       "
@@ -137,8 +123,8 @@ describe('init', () => {
       exit 2
       "
     `);
-    expect(existsSync(join(cwd, 'swarm.yaml'))).toBe(false);
-    expect(readFileSync(join(cwd, 'boards/r1.yaml'), 'utf8')).toBe('mine');
+    expect(existsSync(at('swarm.yaml'))).toBe(false);
+    expect(textOf('boards/r1.yaml')).toBe('mine');
   });
 });
 
@@ -158,7 +144,7 @@ describe('check', () => {
 
   test('--json includes the resolved board and the warnings', async () => {
     const text = readFileSync(shippedBoardFile('robot-uno.yaml'), 'utf8');
-    const file = join(folder, 'unguarded.yaml');
+    const file = at('unguarded.yaml');
     writeFileSync(file, text.replace('deadMan: firmware', 'deadMan: none'));
     const set = ['--set', usual, '--set', `robots.r1.board.file=${file}`];
     const { code, stdout } = await here('check', '--json', ...set);
@@ -181,7 +167,7 @@ describe('check', () => {
 
   test('reports the location of an error in a board file', async () => {
     const text = readFileSync(shippedBoardFile('robot-uno.yaml'), 'utf8');
-    writeFileSync(join(cwd, 'r1.yaml'), text.replace('pwm: D5', 'pwm: D8'));
+    writeFileSync(at('r1.yaml'), text.replace('pwm: D5', 'pwm: D8'));
     const set = 'robots.r1.board={ johnny-five: firmata, port: /dev/x, file: r1.yaml }';
     expect(shown(await here('check', '--set', set))).toMatchInlineSnapshot(`
       "

@@ -1,16 +1,7 @@
 // keygen --master, join, rotate and revoke: from an empty folder to a swarm that has changed its key.
 
 import { spawn } from 'node:child_process';
-import {
-  chmodSync,
-  existsSync,
-  mkdirSync,
-  readFileSync,
-  renameSync,
-  statSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
+import { chmodSync, existsSync, mkdirSync, renameSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { loadSwarm } from '../../firmware/config/load.ts';
@@ -24,30 +15,20 @@ import { newMasterText } from '../../tools/keys/master.ts';
 import { run as rotate } from '../../tools/rotate/action.ts';
 import { type AedesBroker, startAedes } from '../support/aedes-broker.ts';
 import { freePort } from '../support/free-port.ts';
-import { scratchFolder } from '../support/scratch.ts';
 import { until } from '../support/until.ts';
 import { Station } from '../tools/keys/stage.ts';
+import { caseFolder, shown } from './case-folder.ts';
 import { roostHere } from './roost-here.ts';
 import type { Outcome } from './run-roost.ts';
 
 const PROGRAM = join(import.meta.dirname, '../../bin/main.ts');
-const folder = scratchFolder();
-let count = 0;
-let cwd: string;
+const { at, here, modeOf, textOf } = caseFolder();
 let broker: AedesBroker;
 
 beforeAll(async () => {
   broker = await startAedes();
 });
 afterAll(() => broker.kill());
-
-beforeEach(() => {
-  count += 1;
-  cwd = join(folder, `case${count}`);
-  mkdirSync(cwd);
-});
-
-const here = (...args: string[]) => roostHere(args, { cwd });
 
 /**
  * Runs a command that gives up on silent members after `timeout`. That option also limits the time
@@ -62,12 +43,7 @@ async function givingUpAfter(timeout: string, ...args: string[]): Promise<Outcom
   }
 }
 
-/** As a terminal shows it. */
-const shown = ({ code, stdout, stderr }: Outcome) => `\n${stdout}${stderr}exit ${code}\n`;
 const lastLine = (text: string) => text.trimEnd().split('\n').at(-1);
-const at = (name: string) => join(cwd, name);
-const modeOf = (name: string) => statSync(at(name)).mode & 0o777;
-const textOf = (name: string) => readFileSync(at(name), 'utf8');
 const lockHolder = () =>
   existsSync(at('change-of-key.pid')) ? textOf('change-of-key.pid').trim() : '';
 const keyIn = (name: string) => parseKeyFile(textOf(name)) as KeyFile;
@@ -139,7 +115,7 @@ describe('join', () => {
   test('passes a key through a pipe, and prints it only with --out -', async () => {
     const { stdout, stderr, code } = await here('join', 'p1', '--out', '-');
     expect([code, stderr]).toEqual([0, '']);
-    const child = spawn(process.execPath, [PROGRAM, 'join', 'p1', '--accept'], { cwd });
+    const child = spawn(process.execPath, [PROGRAM, 'join', 'p1', '--accept'], { cwd: at() });
     child.stdin.end(stdout);
     const closed = await new Promise((resolve) => child.once('close', resolve));
     expect(closed).toBe(0);
@@ -155,11 +131,12 @@ describe('join', () => {
   test('--ssh writes the key on another machine', async () => {
     const bin = at('bin');
     mkdirSync(bin);
-    const ssh = `for last; do :; done; cd '${cwd}/there' && exec sh -c "$last" 2>/dev/null`;
+    const ssh = `for last; do :; done; cd '${at('there')}' && exec sh -c "$last" 2>/dev/null`;
     writeFileSync(join(bin, 'ssh'), `#!/bin/sh\n${ssh}\n`, { mode: 0o755 });
     mkdirSync(at('there'));
     const env = { PATH: `${bin}:${process.env.PATH}` };
-    const there = (...args: string[]) => roostHere(['join', 'r2', '--ssh', ...args], { cwd, env });
+    const there = (...args: string[]) =>
+      roostHere(['join', 'r2', '--ssh', ...args], { cwd: at(), env });
     expect(shown(await there('pi@r2'))).toMatchInlineSnapshot(`
       "
       roost: wrote pi@r2:swarm.key, mode 0600
@@ -351,7 +328,7 @@ describe('a change of key over MQTT', () => {
     for (const id of ids) await here('join', id, '--out', `${id}.key`);
     const indices = ids.map((id) => ['r1', 'r2', 'r3', 'p1'].indexOf(id));
     return () => {
-      stations = indices.map((index) => new Station(medium, cwd, index));
+      stations = indices.map((index) => new Station(medium, at(), index));
     };
   }
 

@@ -1,25 +1,11 @@
 // init, check, keygen and schema: from an empty folder to a swarm that is fit for use.
 
-import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { beforeAll, beforeEach, describe, expect, test } from 'vitest';
-import { scratchFolder } from '../support/scratch.ts';
+import { existsSync, readdirSync, writeFileSync } from 'node:fs';
+import { beforeEach, describe, expect, test } from 'vitest';
+import { caseFolder, shown } from './case-folder.ts';
 import { roostHere } from './roost-here.ts';
-import type { Outcome } from './run-roost.ts';
 
-const folder = scratchFolder();
-let count = 0;
-let cwd: string;
-
-beforeEach(() => {
-  count += 1;
-  cwd = join(folder, `case${count}`);
-  mkdirSync(cwd);
-});
-
-const here = (...args: string[]) => roostHere(args, { cwd });
-/** As a terminal shows it. */
-const shown = ({ code, stdout, stderr }: Outcome) => `\n${stdout}${stderr}exit ${code}\n`;
+const { at, here, modeOf, textOf } = caseFolder();
 
 describe('init', () => {
   test('writes a valid swarm, and prints the next steps', async () => {
@@ -58,16 +44,16 @@ describe('init', () => {
       exit 0
       "
     `);
-    expect(statSync(join(cwd, 'orchard/swarm.key')).mode & 0o777).toBe(0o600);
-    const [first] = readFileSync(join(cwd, 'orchard/swarm.yaml'), 'utf8').split('\n');
+    expect(modeOf('orchard/swarm.key')).toBe(0o600);
+    const [first] = textOf('orchard/swarm.yaml').split('\n');
     expect(first).toBe('# yaml-language-server: $schema=./swarm.schema.json');
-    const schema = readFileSync(join(cwd, 'orchard/swarm.schema.json'), 'utf8');
+    const schema = textOf('orchard/swarm.schema.json');
     expect((await here('schema')).stdout).toBe(schema);
   });
 
   test('explains each setting in the swarm file', async () => {
     await here('init', 'orchard', '--robots', '2');
-    expect(`\n${readFileSync(join(cwd, 'orchard/swarm.yaml'), 'utf8')}`).toMatchInlineSnapshot(`
+    expect(`\n${textOf('orchard/swarm.yaml')}`).toMatchInlineSnapshot(`
       "
       # yaml-language-server: $schema=./swarm.schema.json
       # To see all settings, run: roost check --settings
@@ -186,9 +172,7 @@ describe('init', () => {
   test('derives a valid swarm name from the folder', async () => {
     const { stdout } = await here('init', 'Müller & Söhne');
     expect(stdout).toContain(" check -c 'Müller & Söhne/swarm.yaml'\n");
-    expect(readFileSync(join(cwd, 'Müller & Söhne/swarm.yaml'), 'utf8')).toContain(
-      '\nswarm: M-ller-S-hne\n',
-    );
+    expect(textOf('Müller & Söhne/swarm.yaml')).toContain('\nswarm: M-ller-S-hne\n');
     const bad = await here('init', 'b', '--swarm', 'a b');
     expect(shown(bad)).toMatchInlineSnapshot(`
       "
@@ -196,20 +180,20 @@ describe('init', () => {
       exit 2
       "
     `);
-    expect(existsSync(join(cwd, 'b'))).toBe(false);
+    expect(existsSync(at('b'))).toBe(false);
   });
 
   test('never overwrites existing files', async () => {
-    writeFileSync(join(cwd, 'swarm.key'), 'precious');
-    writeFileSync(join(cwd, 'swarm.yaml'), 'mine');
+    writeFileSync(at('swarm.key'), 'precious');
+    writeFileSync(at('swarm.yaml'), 'mine');
     expect(shown(await here('init'))).toMatchInlineSnapshot(`
       "
       roost: swarm.yaml, swarm.key already exist; choose a different directory, or move the existing files
       exit 2
       "
     `);
-    expect(readdirSync(cwd).sort()).toEqual(['swarm.key', 'swarm.yaml']);
-    expect(readFileSync(join(cwd, 'swarm.key'), 'utf8')).toBe('precious');
+    expect(readdirSync(at()).sort()).toEqual(['swarm.key', 'swarm.yaml']);
+    expect(textOf('swarm.key')).toBe('precious');
   });
 
   test('--speed applies only to simulated robots', async () => {
@@ -217,7 +201,7 @@ describe('init', () => {
     const { robots } = JSON.parse((await here('check', '-c', 'fast/swarm.yaml', '--json')).stdout);
     expect(robots).toMatchObject(Array(3).fill({ board: { speed: 600 } }));
     const real = await here('init', 'real', '--speed', '600', '--board', 'uno');
-    expect([real.code, existsSync(join(cwd, 'real'))]).toEqual([2, false]);
+    expect([real.code, existsSync(at('real'))]).toEqual([2, false]);
     expect(real.stderr).toMatchInlineSnapshot(`
       "roost: --speed applies only to simulated robots; remove --speed or --board
       "
@@ -228,13 +212,13 @@ describe('init', () => {
   test('--board program writes a program for every robot', async () => {
     const { code, stdout } = await here('init', 'mine', '--board', 'program');
     expect([code, stdout]).toEqual([0, expect.stringContaining('roost bench r1 --check -c')]);
-    expect(readFileSync(join(cwd, 'mine/drive.py'), 'utf8')).toContain('import motors');
-    expect(existsSync(join(cwd, 'mine/motors.py'))).toBe(true);
+    expect(textOf('mine/drive.py')).toContain('import motors');
+    expect(existsSync(at('mine/motors.py'))).toBe(true);
     const { robots, timing } = JSON.parse(
       (await here('check', '-c', 'mine/swarm.yaml', '--json')).stdout,
     );
     expect(robots).toMatchObject(
-      Array(3).fill({ board: { program: ['python3', './drive.py'], folder: join(cwd, 'mine') } }),
+      Array(3).fill({ board: { program: ['python3', './drive.py'], folder: at('mine') } }),
     );
     expect(timing).toMatchObject({ profile: 'wifi', leaseMs: 30_000, dockedLeaseMs: 180_000 });
   });
@@ -256,18 +240,14 @@ describe('init', () => {
   });
 
   test('exits with 3 if the folder is a file', async () => {
-    writeFileSync(join(cwd, 'orchard'), '');
+    writeFileSync(at('orchard'), '');
     const { code, stderr } = await here('init', 'orchard');
     expect([code, stderr]).toEqual([3, expect.stringMatching(/^roost: orchard: .*EEXIST/)]);
   });
 });
 
 describe('check', () => {
-  const made = scratchFolder();
-  beforeAll(() => roostHere(['init'], { cwd: made }));
-  beforeEach(() => {
-    cwd = made;
-  });
+  beforeEach(() => here('init', '--swarm', 'grove'));
 
   test('lists the problems of the swarm file', async () => {
     const outcome = await here('check', '--set', 'timing.leaseMs=300', '--set', 'zone=a b');
@@ -283,7 +263,7 @@ describe('check', () => {
   });
 
   test('reports an invalid key', async () => {
-    const outcome = await roostHere(['check'], { cwd, env: { ROOST_KEY: 'short' } });
+    const outcome = await roostHere(['check'], { cwd: at(), env: { ROOST_KEY: 'short' } });
     expect(shown(outcome)).toMatchInlineSnapshot(`
       "
       roost: environment variable ROOST_KEY: not a valid key (5 characters); use 32 bytes in base64 or as 64 hex digits, which is what "roost keygen -" prints
@@ -307,7 +287,7 @@ describe('check', () => {
       schemaVersion: 1,
       ok: true,
       problems: [],
-      file: join(cwd, 'swarm.yaml'),
+      file: at('swarm.yaml'),
       robots: [
         { id: 'r1', rank: expect.any(Number), board: { kind: 'virtual', speed: 1 } },
         {},
@@ -316,13 +296,13 @@ describe('check', () => {
       pads: [{ id: 'p1', guard: 'controller', quorum: 1 }],
       leaderQuorum: 2,
       timing: { profile: 'lan', leaseMs: 2500, beatMs: 300 },
-      state: join(cwd, 'state'),
+      state: at('state'),
     });
     expect(stdout).not.toContain('secret');
   });
 
   test('--json lists the problems of an invalid swarm, and so does stderr', async () => {
-    writeFileSync(join(cwd, 'bad.yaml'), 'swarm: 3\n');
+    writeFileSync(at('bad.yaml'), 'swarm: 3\n');
     const { code, stdout, stderr } = await here('check', '--json', '-c', 'bad.yaml');
     expect(code).toBe(3);
     const document = JSON.parse(stdout);
@@ -348,8 +328,8 @@ describe('keygen', () => {
       exit 0
       "
     `);
-    expect(statSync(join(cwd, 'a.key')).mode & 0o777).toBe(0o600);
-    const key = readFileSync(join(cwd, 'a.key'), 'utf8');
+    expect(modeOf('a.key')).toBe(0o600);
+    const key = textOf('a.key');
     expect(key).toMatch(/^[0-9a-f]{64}\n$/);
     expect(shown(await here('keygen', 'a.key'))).toMatchInlineSnapshot(`
       "
@@ -357,13 +337,13 @@ describe('keygen', () => {
       exit 2
       "
     `);
-    expect(readFileSync(join(cwd, 'a.key'), 'utf8')).toBe(key);
+    expect(textOf('a.key')).toBe(key);
   });
 
   test('- prints one and writes nothing', async () => {
     const { code, stdout, stderr } = await here('keygen', '-');
     expect([code, stdout, stderr]).toEqual([0, expect.stringMatching(/^[0-9a-f]{64}\n$/), '']);
-    expect(readdirSync(cwd)).toEqual([]);
+    expect(readdirSync(at())).toEqual([]);
   });
 
   test('exits with 3 if the folder does not exist', async () => {

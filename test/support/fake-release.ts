@@ -1,9 +1,9 @@
 /** Releases of a few kilobytes for tests of flashing: whole as far as the guard looks, with a shell script as the member. */
 
-import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
+import { createHash } from 'node:crypto';
+import { chmodSync, cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { MANIFEST_FILE } from '../../firmware/update/release.ts';
-import { writeSums } from './guard-board.ts';
 
 const GUARD = join(import.meta.dirname, '../../firmware/system/guard');
 
@@ -55,4 +55,25 @@ export function makeRelease(folder: string, options: FakeReleaseOptions = {}): s
     writeFileSync(join(folder, path), content, { mode: path.startsWith('bin/') ? 0o755 : 0o644 });
   }
   return `${version}-${writeSums(folder)}`;
+}
+
+/** Writes SHA256SUMS anew; returns its digits in the id. */
+export function writeSums(folder: string): string {
+  const paths = readdirSync(folder, { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile() && entry.name !== 'SHA256SUMS')
+    .map(({ parentPath, name }) => join(parentPath, name).slice(folder.length + 1))
+    .sort();
+  const sha256 = (data: Buffer) => createHash('sha256').update(data).digest('hex');
+  const lines = paths.map((path) => `${sha256(readFileSync(join(folder, path)))}  ${path}\n`);
+  writeFileSync(join(folder, 'SHA256SUMS'), lines.join(''));
+  for (const path of ['bin/roost', 'guard/slots']) chmodSync(join(folder, path), 0o755);
+  return sha256(Buffer.from(lines.join(''))).slice(0, 12);
+}
+
+/** A copy of the release in `from`, with a change. */
+export function variantOf(from: string, folder: string, change: (folder: string) => void): string {
+  cpSync(from, folder, { recursive: true });
+  change(folder);
+  writeSums(folder);
+  return folder;
 }

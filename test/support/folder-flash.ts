@@ -1,8 +1,7 @@
 /** Runs the real flashing code against a `GuardBoard`, without ssh. */
 
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { newKeyText, writeNewSecret } from '../../firmware/settings/key.ts';
 import { type FlashReport, factsLine, planBoard } from '../../tools/flash/board/board-plan.ts';
 import { surveyBoard } from '../../tools/flash/board/board-survey.ts';
 import { flashBoard } from '../../tools/flash/board/flash-board.ts';
@@ -13,21 +12,15 @@ import type { LocalRelease } from '../../tools/flash/release-source.ts';
 import { readBoard } from '../../tools/flash/run/connections.ts';
 import { parseSums } from '../../tools/release/sums.ts';
 import type { BoardShell } from '../../tools/shell/board-shell.ts';
-import { runProgram } from '../../tools/shell/run-program.ts';
+import { folderShell } from './board-shell.ts';
 import type { FakeRelease, GuardBoard } from './guard-board.ts';
+import { writeSwarm } from './owner-folder.ts';
 
 /** Writes a swarm whose robot r1 has `board`, and its key. Returns the swarm file's path. */
 export function writeProgramSwarm(folder: string, board: string): string {
-  mkdirSync(folder, { recursive: true });
-  const file = join(folder, 'swarm.yaml');
-  writeFileSync(
-    file,
-    'swarm: farm\nzone: main\nkey: { file: ./swarm.key }\nradio: { mqtt: "mqtt://hub" }\n' +
-      `robots: [{ id: r1, board: ${board} }, { id: r2, board: virtual }]\n` +
-      'pads: [{ id: p1, board: virtual }]\n',
-  );
-  writeNewSecret(join(folder, 'swarm.key'), newKeyText());
-  return file;
+  return writeSwarm(folder, {
+    robots: `[{ id: r1, board: ${board} }, { id: r2, board: virtual }]`,
+  });
 }
 
 /** Flashes r1 of the swarm file. The report includes the progress lines. */
@@ -42,7 +35,8 @@ export async function flashFolderBoard(
   const lines: string[] = [];
   const log = (line: string) => void lines.push(line);
   const release = { id, folder, manifest, files: parseSums(read('SHA256SUMS'))! };
-  const report = await flashOverShell(shellOf(board), file, release, {
+  const shell = folderShell(board.root, { ...board.environment(), ...board.env });
+  const report = await flashOverShell(shell, file, release, {
     dryRun,
     waitMs: 60_000,
     log,
@@ -75,18 +69,4 @@ export async function flashOverShell(
   const steps = [{ kind: 'flash-board', zone: 0, board }] as const;
   if (dryRun) return printSteps({ steps }, reporter)[0]!;
   return flashBoard({ ...target, ...reporter, programHashes: survey.programHashes, waitMs }, board);
-}
-
-function shellOf(board: GuardBoard): BoardShell {
-  const variables = Object.entries({ ...board.environment(), ...board.env });
-  const assignments = variables.map(([name, value]) => `${name}=${value}`);
-  return {
-    shown: 'the board',
-    manualCommand: (command) => command,
-    async run(script, options = {}) {
-      const shell = ['sh', '-c', script, 'roost', ...(options.args ?? [])];
-      return { ...(await runProgram(['env', ...assignments, ...shell], options)), isCut: false };
-    },
-    close: async () => {},
-  };
 }

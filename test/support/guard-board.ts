@@ -4,15 +4,12 @@
  */
 
 import { execFileSync, type SpawnSyncReturns, spawn, spawnSync } from 'node:child_process';
-import { createHash } from 'node:crypto';
 import {
-  chmodSync,
   cpSync,
   existsSync,
   mkdirSync,
   mkdtempSync,
   readdirSync,
-  readFileSync,
   readlinkSync,
   rmSync,
   writeFileSync,
@@ -20,6 +17,7 @@ import {
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { ARCH, writeSums } from './fake-release.ts';
 import { until } from './until.ts';
 
 const GUARD = fileURLToPath(new URL('../../firmware/system/guard', import.meta.url));
@@ -92,13 +90,9 @@ export interface ReleaseOptions {
   readonly files?: Readonly<Record<string, string>>;
 }
 
-export function ownArch(): string {
-  return process.arch === 'arm64' ? 'arm64' : 'amd64';
-}
-
 /** Writes its tree into a folder of its own below `parent`. */
 export function makeFakeRelease(parent: string, options: ReleaseOptions = {}): FakeRelease {
-  const { version = '1.0.0', behaviour = 'well', arch = ownArch(), files = {} } = options;
+  const { version = '1.0.0', behaviour = 'well', arch = ARCH, files = {} } = options;
   const { guard = GUARD } = options;
   const folder = join(parent, `${version}-${behaviour}-${readdirSync(parent).length}`);
   const contents: Record<string, string> = {
@@ -117,19 +111,6 @@ export function makeFakeRelease(parent: string, options: ReleaseOptions = {}): F
   }
   cpSync(guard, join(folder, 'guard'), { recursive: true });
   return { id: `${version}-${writeSums(folder)}`, folder };
-}
-
-/** Writes SHA256SUMS anew; returns its digits in the id. */
-export function writeSums(folder: string): string {
-  const paths = readdirSync(folder, { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile() && entry.name !== 'SHA256SUMS')
-    .map(({ parentPath, name }) => join(parentPath, name).slice(folder.length + 1))
-    .sort();
-  const sha256 = (data: Buffer) => createHash('sha256').update(data).digest('hex');
-  const lines = paths.map((path) => `${sha256(readFileSync(join(folder, path)))}  ${path}\n`);
-  writeFileSync(join(folder, 'SHA256SUMS'), lines.join(''));
-  for (const path of ['bin/roost', 'guard/slots']) chmodSync(join(folder, path), 0o755);
-  return sha256(Buffer.from(lines.join(''))).slice(0, 12);
 }
 
 export function tarOf(folder: string, paths: readonly string[] = ['.']): Buffer {

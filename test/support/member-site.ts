@@ -1,41 +1,17 @@
-/**
- * An owner's folder, and boards that are folders. The guard, the members and the broker are real,
- * while ssh and systemd are stand-ins. The user in an SSH address selects the board.
- */
+/** A site whose members and broker are real. */
 
-import {
-  copyFileSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
-import { join } from 'node:path';
+import { copyFileSync, writeFileSync } from 'node:fs';
 import { connectAsync } from 'mqtt';
 import { onTestFinished } from 'vitest';
-import { newKeyText, writeNewSecret } from '../../firmware/settings/key.ts';
-import { newMasterText } from '../../tools/keys/master.ts';
-import { ROOST, roost, run } from '../bin/run-roost.ts';
+import { ROOST } from '../bin/run-roost.ts';
 import { STEPPED_PROGRAM, steppedBoard } from '../integration/processes/stepped-robot.ts';
+import { BOARDS, boardSite } from './board-site.ts';
 import { makeRelease } from './fake-release.ts';
 import { freePort } from './free-port.ts';
 import { startMosquitto } from './mosquitto.ts';
 import { until } from './until.ts';
 
-const BOARDS = ['r1', 'r2', 'p1', 'p2'];
-const SYSTEMCTL = join(import.meta.dirname, 'fake-systemctl');
 const WITHIN_MS = 120_000;
-
-const CLIENT = `#!/bin/sh
-site=$(dirname "$0")/..
-while [ "$1" != -- ]; do shift; done
-[ $# = 3 ] || exit 0
-export ROOST_ROOT=$site/\${2%@*} ROOST_SYSTEMCTL=${SYSTEMCTL} ROOST_STAY_S=2
-export PATH="$site/bin:${join(import.meta.dirname, 'no-sync')}:$PATH"
-exec /bin/sh -c "$3"
-`;
 
 /** What the unit does, with `program` as the release's `roost`. */
 function memberScript(program: string): string {
@@ -52,27 +28,17 @@ exec ${program} "$1" -c "$etc/swarm.yaml" "$ROOST_ID" >>"$ROOST_ROOT.log" 2>&1
 
 /** The robots r1 and r2 want to charge, and stay on their pads. */
 export async function memberSite(scratch: string) {
-  const site = mkdtempSync(join(scratch, 'site-'));
-  const path = (...parts: string[]) => join(site, ...parts);
-  const read = (name: string) => (existsSync(path(name)) ? readFileSync(path(name), 'utf8') : '');
+  const site = boardSite(scratch, { stayS: 2 });
+  const { path, read } = site;
   const broker = await startMosquitto();
   const client = await connectAsync(broker.url);
-  const switchOff = async (id: string): Promise<void> => {
-    await run(SYSTEMCTL, ['power-cut'], { env: { ROOST_ROOT: path(id) } });
-    rmSync(path(id, 'run'), { recursive: true, force: true });
-  };
   onTestFinished(async () => {
-    for (const id of BOARDS) await switchOff(id);
+    BOARDS.forEach(site.switchOff);
     await client.endAsync(true);
     await broker.dispose();
   });
-  for (const folder of ['owner', 'bin', ...BOARDS]) mkdirSync(path(folder));
-  writeFileSync(path('bin/ssh'), CLIENT, { mode: 0o755 });
-  writeFileSync(path('bin/sudo'), '#!/bin/sh\nshift\nexec "$@"\n', { mode: 0o755 });
   writeFileSync(path('hold'), '');
   copyFileSync(STEPPED_PROGRAM, path('owner/robot.py'));
-  writeNewSecret(path('owner/swarm.key'), newKeyText());
-  writeNewSecret(path('owner/swarm.master'), newMasterText());
   makeRelease(path('new'), { version: '9.0.0', program: memberScript(ROOST) });
   const newest = new Map<string, string>();
   client.on('message', (topic, payload) => newest.set(topic, payload.toString()));
@@ -82,11 +48,11 @@ export async function memberSite(scratch: string) {
   const isOnline = (id: string) => of(id, 'availability') === 'online';
   const state = (id: string) => JSON.parse((isOnline(id) && of(id, 'state')) || '{}');
   const port = await freePort();
-  const command = (line: string) =>
-    roost(line.split(' '), { cwd: path('owner'), env: { ROOST_SSH: path('bin/ssh') } });
   return {
-    ...{ path, read, switchOff, isOnline, state, roost: command },
-    flash: (options: string) => command(`flash ${options} --image ../new`),
+    ...site,
+    isOnline,
+    state,
+    flash: (options: string) => site.roost(`flash ${options} --image ../new`),
     /** Each of `pads` is the inside of a pad's line, without its board. */
     describe(pads: readonly string[], more = '') {
       const robot = (id: string) => {

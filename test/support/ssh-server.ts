@@ -18,7 +18,9 @@ import {
 } from 'node:fs';
 import { userInfo } from 'node:os';
 import { join } from 'node:path';
+import { roost } from '../bin/run-roost.ts';
 import { freePort } from './free-port.ts';
+import { BOARD_SYSTEMCTL, endUnits } from './ssh-board-units.ts';
 import { until } from './until.ts';
 
 export interface SshBoard {
@@ -42,6 +44,8 @@ export interface SshBoard {
   cut(): void;
   stop(): Promise<void>;
   start(): Promise<void>;
+  /** Also ends its units. */
+  dispose(): Promise<void>;
 }
 
 /** The power does not fail here. */
@@ -151,6 +155,8 @@ export async function startSshBoard(folder: string): Promise<SshBoard> {
   // For those who run the tests without being root: the guard of a folder needs no rights.
   const trust = (): void => put('sudo', 'shift\nexec "$@"');
   trust();
+  put('systemctl', BOARD_SYSTEMCTL);
+  mkdirSync(join(root, 'etc/systemd'), { recursive: true });
   await start();
   return {
     address: `${user}@127.0.0.1`,
@@ -173,7 +179,38 @@ export async function startSshBoard(folder: string): Promise<SshBoard> {
     cut,
     stop,
     start,
+    dispose: () => stop().then(() => endUnits(root)),
   };
+}
+
+/** A board for each member, below `folder`. `flash` runs the command there, and reaches them all. */
+export async function startSshBoards(folder: string, ids: readonly string[]) {
+  const boards = new Map<string, SshBoard>();
+  for (const id of ids) boards.set(id, await startSshBoard(join(folder, id)));
+  const cases = [...boards].map(
+    ([id, { client }]) => `*@${id}.board*) exec ${client} -o HostName=127.0.0.1 "$@" ;;\n`,
+  );
+  const env = { ROOST_SSH: join(folder, 'ssh') };
+  writeFileSync(env.ROOST_SSH, `#!/bin/sh\ncase "$*" in\n${cases.join('')}esac\n`, { mode: 0o755 });
+  const way = ['--ssh', `${userInfo().username}@%id.board`];
+  return {
+    get: (id: string) => boards.get(id)!,
+    read: (id: string, path: string) =>
+      readFileSync(join(boards.get(id)!.root, 'opt/roost', path), 'utf8'),
+    flash: (...argv: string[]) => roost(['flash', ...way, ...argv], { cwd: folder, env }),
+    dispose: () => Promise.all([...boards.values()].map((board) => board.dispose())),
+  };
+}
+
+/** A release's program that runs `command` as the member after the lines `first`, with a trace in `folder`. */
+export function tracedMember(command: string, folder: string, first = ''): string {
+  return `#!/bin/sh
+case $1 in robot | pad) ;; *) exit 0 ;; esac
+${first}
+export ROOST_STATE="$ROOST_ROOT/var/lib/roost" ROOST_HEALTH="$ROOST_ROOT/run/roost/health"
+mkdir -p "$ROOST_ROOT/run/roost"
+exec ${command} "$@" --trace "${folder}/$2.ndjson"
+`;
 }
 
 function kill(pid: number): void {

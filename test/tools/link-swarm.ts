@@ -1,29 +1,22 @@
 /** Swarm files with any links, for the tests of the commands. */
 
 import { createSocket, type Socket } from 'node:dgram';
-import { mkdtempSync, writeFileSync } from 'node:fs';
+import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { loadSwarm } from '../../firmware/config/load.ts';
-import { writeNewKey } from '../../firmware/settings/key.ts';
 import { roostHere } from '../bin/roost-here.ts';
 import { freePort } from '../support/free-port.ts';
+import { writeSwarm } from '../support/owner-folder.ts';
 
 /** A swarm of r1, r2 and p1 in a new folder below `scratch`. */
 export function linkSwarm(scratch: string, radio: unknown, more: object = {}) {
   const folder = mkdtempSync(join(scratch, 'swarm-'));
-  const file = join(folder, 'swarm.yaml');
-  const settings = {
-    ...{ swarm: 'farm', zone: 'main', key: { file: './swarm.key' }, radio },
-    robots: ['r1', 'r2'].map((id) => ({ id, board: 'virtual' })),
-    pads: [{ id: 'p1', board: 'virtual' }],
-    ...more,
-  };
-  const lines = Object.entries(settings)
-    .filter(([, value]) => value !== undefined)
-    .map(([key, value]) => `${key}: ${JSON.stringify(value)}\n`);
-  writeFileSync(file, lines.join(''));
-  writeNewKey(join(folder, 'swarm.key'));
+  const settings = Object.entries({ radio, ...more }).map(([key, value]) => [
+    key,
+    JSON.stringify(value),
+  ]);
+  const file = writeSwarm(folder, Object.fromEntries(settings));
   return {
     folder,
     file,

@@ -1,4 +1,4 @@
-/** Applies the options of robot-options.ts to a scenario, and states what they assume. */
+/** Applies the options that describe robots to a scenario, and states what they assume. */
 
 import { quoted } from '../../firmware/index.ts';
 import type { Battery, Scenario } from '../../sim/index.ts';

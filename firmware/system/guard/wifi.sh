@@ -11,7 +11,7 @@ export LC_ALL
 
 ROOT=${ROOST_ROOT:-}
 SETTINGS=$ROOT/etc/default/roost-wifi
-# Every release leaves this line in the network-config of a Trixie card. Keep it equal to MARK in tools/flash/sd/paths.ts.
+# Every release leaves this line in the network-config of a Trixie card. Keep it equal to MARK in tools/flash/sd/card-request.ts.
 CARD_MARK='# Written by roost flash --sd'
 # NetworkManager's NMDeviceState and NMDeviceStateReason.
 STATE_DISCONNECTED=30

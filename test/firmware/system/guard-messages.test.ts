@@ -17,13 +17,14 @@ import {
 } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { GuardBoard, makeFakeRelease, ownArch, tarOf } from '../../support/guard-board.ts';
+import { ARCH } from '../../support/fake-release.ts';
+import { GuardBoard, makeFakeRelease, tarOf } from '../../support/guard-board.ts';
 import { normalize } from '../../support/messages.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 
 const scratch = scratchFolder();
 const release = makeFakeRelease(scratch);
-const VARYING = { board: /board-\w{6}/g, hash: /\b[0-9a-f]{12}\b/g, arch: ownArch() };
+const VARYING = { board: /board-\w{6}/g, hash: /\b[0-9a-f]{12}\b/g, arch: ARCH };
 
 /** `sleep` advances the clock. To save process starts, silent steps do nothing and text tools are built in. */
 const FAKES = `

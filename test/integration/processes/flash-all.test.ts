@@ -1,18 +1,16 @@
 // A whole swarm is flashed over ssh while it shares its pad: real members, a real broker, a real sshd for each board.
 
-import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { newKeyText, writeNewSecret } from '../../../firmware/settings/key.ts';
-import { newMasterText } from '../../../tools/keys/master.ts';
-import { type Outcome, ROOST, roost } from '../../bin/run-roost.ts';
+import { type Outcome, ROOST } from '../../bin/run-roost.ts';
 import { makeRelease } from '../../support/fake-release.ts';
 import { type Mosquitto, startMosquitto } from '../../support/mosquitto.ts';
+import { writeKeys } from '../../support/owner-folder.ts';
 import { scratchFolder } from '../../support/scratch.ts';
-import { BOARD_SYSTEMCTL, endUnits } from '../../support/ssh-board-units.ts';
-import { type SshBoard, startSshBoard } from '../../support/ssh-server.ts';
+import { startSshBoards, tracedMember } from '../../support/ssh-server.ts';
 import { until } from '../../support/until.ts';
-import { byTime, judge, type TraceLine } from './judge.ts';
+import { judge, readTraces } from './judge.ts';
 import { finalError } from './stable-text.ts';
 import {
   STEPPED_CHARGING,
@@ -24,25 +22,15 @@ import {
 const scratch = scratchFolder();
 const ROBOTS = ['r1', 'r2', 'r3'];
 const MEMBERS = [...ROBOTS, 'p1'];
-const boards = new Map<string, SshBoard>();
-const client = join(scratch, 'ssh');
-const traces = join(scratch, 'traces');
+let boards: Awaited<ReturnType<typeof startSshBoards>>;
 let mosquitto: Mosquitto;
 
-/** The member of this checkout, on the board that ROOST_ROOT is; `id` ends at once where it is to. */
-function member(id = ''): string {
-  return `#!/bin/sh
-case $1 in robot | pad) ;; *) exit 0 ;; esac
-[ "$2" != '${id}' ] || { echo "no such pin" >&2; exit 7; }
-export ROOST_STATE="$ROOST_ROOT/var/lib/roost" ROOST_HEALTH="$ROOST_ROOT/run/roost/health"
-mkdir -p "$ROOST_ROOT/run/roost"
-exec ${ROOST} "$@" --trace "${traces}/$2.ndjson"
-`;
-}
+/** The member of this checkout. `id` exits immediately. */
+const member = (id = '') =>
+  tracedMember(ROOST, scratch, `[ "$2" != '${id}' ] || { echo "no such pin" >&2; exit 7; }`);
 
 beforeAll(async () => {
   mosquitto = await startMosquitto();
-  mkdirSync(traces);
   // A board refuses an absolute path if the checkout is in a folder that the service cannot access.
   const program = './program/stepped_robot.py';
   cpSync(STEPPED_PROGRAM, join(scratch, program));
@@ -56,58 +44,28 @@ beforeAll(async () => {
       `timing: ${STEPPED_TIMING}\ncharging: ${STEPPED_CHARGING}\n` +
       `robots:\n${robots.join('')}pads:\n  - { id: p1, board: { virtual: {} }, waitUntilClear: true }\n`,
   );
-  writeNewSecret(join(scratch, 'swarm.key'), newKeyText());
-  writeNewSecret(join(scratch, 'swarm.master'), newMasterText());
-  const cases: string[] = [];
-  for (const id of MEMBERS) {
-    const board = await startSshBoard(join(scratch, id));
-    board.program('systemctl', BOARD_SYSTEMCTL);
-    mkdirSync(join(board.root, 'etc/systemd'), { recursive: true });
-    boards.set(id, board);
-    cases.push(`*@${id}.board*) exec ${board.client} -o HostName=127.0.0.1 "$@" ;;`);
-  }
-  writeFileSync(client, `#!/bin/sh\ncase "$*" in\n${cases.join('\n')}\nesac\n`, { mode: 0o755 });
+  writeKeys(scratch, { master: true });
+  boards = await startSshBoards(scratch, MEMBERS);
   makeRelease(join(scratch, 'one'), { program: member() });
   makeRelease(join(scratch, 'two'), { program: member(), version: '1.2.0' });
   makeRelease(join(scratch, 'bad'), { program: member('r2'), version: '1.3.0' });
 });
 
 afterAll(async () => {
-  for (const board of boards.values()) {
-    await board.stop();
-    endUnits(board.root);
-  }
+  await boards.dispose();
   await mosquitto.dispose();
 });
 
-function flash(...argv: string[]): Promise<Outcome> {
-  const user = boards.get('r1')!.address.split('@')[0];
-  const way = ['--all', '--ssh', `${user}@%id.board`];
-  return roost(['flash', ...way, ...argv], { cwd: scratch, env: { ROOST_SSH: client } });
-}
+const flash = (...argv: string[]) => boards.flash('--all', ...argv);
 
 function verdictsOf({ stdout }: Outcome): string[] {
   return JSON.parse(stdout).members.map(({ verdict }: { verdict: string }) => verdict);
 }
 
-function versions(): string[] {
-  return MEMBERS.map((id) => {
-    const path = join(boards.get(id)!.root, 'opt/roost/current/release/manifest.json');
-    return existsSync(path) ? JSON.parse(readFileSync(path, 'utf8')).version : 'none';
-  });
-}
+const versions = () =>
+  MEMBERS.map((id) => JSON.parse(boards.read(id, 'current/release/manifest.json')).version);
 
-function lines(): TraceLine[] {
-  const all = MEMBERS.flatMap((id) => {
-    const text = readFileSync(join(traces, `${id}.ndjson`), 'utf8');
-    // The last line may be half written.
-    return text
-      .split('\n')
-      .slice(0, -1)
-      .map((line) => JSON.parse(line) as TraceLine);
-  });
-  return byTime(all);
-}
+const lines = () => readTraces(MEMBERS.map((id) => join(scratch, `${id}.ndjson`)));
 
 /** Waits until each robot has entered the pad after this time. */
 function allCharge(sinceMs: number): Promise<void> {
@@ -161,9 +119,7 @@ test('--all flashes one member at a time, the pad last, and stops at the first r
   expect(judge(lines(), { robots: ROBOTS })).toEqual([]);
 });
 
-function installedFile(id: string, slot = 'current'): string {
-  return readFileSync(join(boards.get(id)!.root, `opt/roost/${slot}/etc/swarm.yaml`), 'utf8');
-}
+const installedFile = (id: string, slot = 'current') => boards.read(id, `${slot}/etc/swarm.yaml`);
 
 test('--all leaves the swarm on its broker if the new one is unreachable', async () => {
   const wrong = await startMosquitto({ users: { other: 'secret' } });
@@ -205,7 +161,7 @@ test('--all applies a level without a restart, and keeps the previous one for a 
 });
 
 test('--all flashes nothing while a board is unreachable, unless --without names it', async () => {
-  await boards.get('r3')!.stop();
+  await boards.get('r3').stop();
   const was = versions();
   const all = await flash('--image', 'one');
   expect(all.code).toBe(4);

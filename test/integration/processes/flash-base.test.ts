@@ -6,30 +6,24 @@ import {
   cpSync,
   existsSync,
   mkdirSync,
-  mkdtempSync,
   readdirSync,
   readFileSync,
+  renameSync,
   rmSync,
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import { loadSwarm } from '../../../firmware/config/load.ts';
-import { newKeyText, writeNewSecret } from '../../../firmware/settings/key.ts';
 import { liveSettingsOf } from '../../../firmware/update/index.ts';
-import { ROOST, roost } from '../../bin/run-roost.ts';
+import { ROOST } from '../../bin/run-roost.ts';
+import { boardSite } from '../../support/board-site.ts';
 import { makeRelease } from '../../support/fake-release.ts';
-import { GuardBoard } from '../../support/guard-board.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { until } from '../../support/until.ts';
 
 const scratch = scratchFolder();
 const QUESTION = '[y/N]';
-const SSH = `#!/bin/sh
-case "$*" in *"-O exit"*) exit 0 ;; esac
-for word; do case $word in *.invalid) host=\${word#*@} ;; esac; done
-ROOST_ROOT=$(dirname "$0")/../$host exec sh -c "$word"
-`;
 /** Confirms each configuration, as a member that can change its settings does. */
 const MEMBER = `#!/bin/sh
 [ "$1" != check ] || exit 0
@@ -54,11 +48,10 @@ robots:
   - { id: r2, board: { program: [sh, drive.sh], files: [.] } }
 `;
 
-let root: string;
-let boards: GuardBoard[];
-const at = (path: string): string => join(root, path);
+let site: ReturnType<typeof boardSite>;
+const at = (path: string): string => site.path(path);
 const read = (path: string): string => readFileSync(at(path), 'utf8');
-const etc = (id: string, path: string): string => `${id}.invalid/opt/roost/current/etc/${path}`;
+const etc = (id: string, path: string): string => `${id}/opt/roost/current/etc/${path}`;
 const copy = (from: string, to: string): void => cpSync(at(from), at(to), { recursive: true });
 
 function edit(path: string, from: string | RegExp, to: string): void {
@@ -67,38 +60,22 @@ function edit(path: string, from: string | RegExp, to: string): void {
 }
 
 beforeEach(() => {
-  root = mkdtempSync(join(scratch, 'site-'));
-  boards = ['r1', 'r2'].map((id) => new GuardBoard(at(`${id}.invalid`)));
+  site = boardSite(scratch, { master: false });
+  renameSync(site.folder, at('anna'));
   makeRelease(at('image'), { program: MEMBER });
-  for (const folder of ['bin', 'anna']) mkdirSync(at(folder));
-  writeFileSync(at('bin/ssh'), SSH, { mode: 0o755 });
-  writeFileSync(at('bin/sudo'), '#!/bin/sh\nshift\nexec "$@"\n', { mode: 0o755 });
   writeFileSync(at('anna/swarm.yaml'), SWARM);
   writeFileSync(at('anna/drive.sh'), 'SPEED=1\n');
-  writeNewSecret(at('anna/swarm.key'), newKeyText());
 });
 
-afterEach(() => {
-  for (const board of boards) board.powerCut();
-});
-
-function invocation(folder: string, options: string) {
-  const { PATH, ...guard } = { ...boards[0]!.environment(), ...boards[0]!.env };
-  const env = { ...guard, PATH: `${at('bin')}:${PATH}`, ROOST_SSH: at('bin/ssh') };
-  const args = ['flash', '--ssh', 'pi@%id.invalid', '--image', '../image', ...options.split(' ')];
-  return { args, cwd: at(folder), env };
-}
+const commandOf = (options: string) => `flash --ssh %id@127.0.0.1 --image ../image ${options}`;
 
 /** Runs on a terminal, on which `answers` are typed. */
 function flash(folder: string, options: string, answers = 'n\n') {
-  const { args, cwd, env } = invocation(folder, options);
-  const script = ['-qec', `'${ROOST}' ${args.join(' ')}`, '/dev/null'];
+  const [cwd, env] = [at(folder), { ...process.env, ROOST_SSH: site.client }];
+  const script = ['-qec', `'${ROOST}' ${commandOf(options)}`, '/dev/null'];
   return new Promise<{ code: number | null; screen: string }>((resolve) => {
-    const child = execFile(
-      'script',
-      script,
-      { cwd, env: { ...process.env, ...env } },
-      (_, screen) => resolve({ code: child.exitCode, screen }),
+    const child = execFile('script', script, { cwd, env }, (_, screen) =>
+      resolve({ code: child.exitCode, screen }),
     );
     child.stdin!.write(answers);
   });
@@ -120,7 +97,7 @@ function snapshot(folder: string): string[] {
 
 /** Returns the screen. */
 async function decline(folder: string, options: string, answers?: string): Promise<string> {
-  const places = [folder, 'r1.invalid/opt', 'r2.invalid/opt'].filter((one) => existsSync(at(one)));
+  const places = [folder, 'r1/opt', 'r2/opt'].filter((one) => existsSync(at(one)));
   const before = places.map(snapshot);
   const { code, screen } = await flash(folder, options, answers);
   expect([code, screen]).toEqual([3, expect.stringContaining(QUESTION)]);
@@ -136,7 +113,7 @@ test('an old copy shows the difference, and changes nothing unless the owner agr
   await flashQuietly('anna', 'r2');
   expect(existsSync(at(etc('r2', 'swarm.deployed')))).toBe(false);
 
-  const difference = /r2 \(-\).*drive\.sh.*- 1: SPEED=2.*\+ 1: SPEED=1.*pi@r2\.invalid/s;
+  const difference = /r2 \(-\).*drive\.sh.*- 1: SPEED=2.*\+ 1: SPEED=1.*r2@127/s;
   expect(await decline('early', 'r2')).toMatch(difference);
   edit('ben/swarm.yaml', '30', '35');
   expect(await decline('ben', '--all')).toMatch(difference);
@@ -158,8 +135,7 @@ test('without a terminal, an old copy undoes changes only with --yes', async () 
   copy('anna', 'ben');
   edit('anna/swarm.yaml', '30', '35');
   expect(await flashQuietly('anna', 'r1')).toContain('without a restart');
-  const { args, ...options } = invocation('ben', 'r1 --json');
-  const { code, stdout, stderr } = await roost(args, options);
+  const { code, stdout, stderr } = await site.roost(commandOf('r1 --json'), at('ben'));
   expect([code, JSON.parse(stdout).verdict]).toEqual([3, 'refused']);
   expect(stderr).toMatch(/warning: .*old copy.*requestBelow: 35.*--yes/s);
   expect(read(etc('r1', 'swarm.yaml'))).toContain('35');
@@ -246,8 +222,8 @@ test('settings from MQTT cause a question only if the folder lacks them', async 
   rmSync(at('ben/swarm.deployed'));
   edit('ben/swarm.yaml', '30', '35');
   const settings = liveSettingsOf(loadSwarm(at('ben/swarm.yaml')), 'r1');
-  writeFileSync(at('r1.invalid/var/lib/roost/r1.settings'), JSON.stringify({ settings }));
-  await until('r1 uses them', () => read('r1.invalid/run/roost/health').includes('=mqtt'));
+  writeFileSync(at('r1/var/lib/roost/r1.settings'), JSON.stringify({ settings }));
+  await until('r1 uses them', () => read('r1/run/roost/health').includes('=mqtt'));
   expect(await decline('anna', 'r1')).toMatch(/- .*"requestBelow": 35/);
   await flashQuietly('ben', 'r1 --dry-run');
 });

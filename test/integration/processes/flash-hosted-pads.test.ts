@@ -1,8 +1,7 @@
 /** Adding, removing and moving pads that run on another pad's board, with real members. */
 
-import { readFileSync, rmSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { roost } from '../../bin/run-roost.ts';
 import { makeRelease } from '../../support/fake-release.ts';
 import { memberSite } from '../../support/member-site.ts';
 import { recordedSite } from '../../support/recorded-site.ts';
@@ -98,7 +97,7 @@ test('a dock moves to the hub only once its own computer is off, and can move ba
   });
   expect(site.fingerprint()).toEqual(before);
 
-  await site.switchOff('p1');
+  site.switchOff('p1');
   await site.wait('p1 is offline', () => !site.isOnline('p1'));
   await succeeds(site.flash('--all'));
   await inUse(site, 'p1', 'p2');
@@ -128,7 +127,7 @@ test('an edit that needs a new swarm changes nothing, until the steps for one ar
   expect(await site.flash('--all')).toMatchObject(refusal);
 
   for (const id of ['r1', 'r2', 'p1']) {
-    await site.switchOff(id);
+    site.switchOff(id);
     for (const name of [`${id}/var/lib/roost`, `${id}.docked`])
       rmSync(site.path(name), { recursive: true, force: true });
   }
@@ -150,17 +149,12 @@ test('a hosted pad has an account on the hub, and inherits the board of a delete
     `zone: main\nhub: p1\nrobots: [{ id: r1, board: virtual }]\npads: [${p1}{ ${onHub('p2')}, board: virtual }]\n`,
   );
   makeRelease(site.path('new'), { version: '9.0.0' });
-  const flash = (...options: string[]) =>
-    roost(['flash', '--all', '--image', '../new', ...options], {
-      cwd: site.folder,
-      env: { ROOST_SSH: site.client },
-    });
-  const onBoard = (path: string) => readFileSync(site.path('p1', path), 'utf8');
+  const flash = (more = '') => site.roost(`flash --all --image ../new${more}`);
   await succeeds(flash());
-  expect(onBoard('etc/roost-broker/roost.acl')).toMatch(/^user p2$/m);
+  expect(site.read('p1/etc/roost-broker/roost.acl')).toMatch(/^user p2$/m);
 
   site.edit(p1, '');
   site.edit('hub: p1', 'hub: p2');
-  await succeeds(flash('--yes'));
-  expect(onBoard('opt/roost/current/etc/member.env')).toContain('ROOST_ID=p2\n');
+  await succeeds(flash(' --yes'));
+  expect(site.read('p1/opt/roost/current/etc/member.env')).toContain('ROOST_ID=p2\n');
 });

@@ -1,21 +1,19 @@
 // A swarm of release 0.7.0 is updated, and adopts `guard: hub` over ssh, while r1 is on the dock and r2 waits for it.
 
-import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { newKeyText, writeNewSecret } from '../../../firmware/settings/key.ts';
 import type { GuardName } from '../../../src/protocol/index.ts';
-import { newMasterText } from '../../../tools/keys/master.ts';
 import { type Outcome, ROOST, roost } from '../../bin/run-roost.ts';
 import { installMember } from '../../released/install-member.ts';
 import { LATEST_RELEASE } from '../../released/releases.ts';
 import { makeRelease } from '../../support/fake-release.ts';
 import { type Mosquitto, startMosquitto } from '../../support/mosquitto.ts';
+import { writeKeys } from '../../support/owner-folder.ts';
 import { scratchFolder } from '../../support/scratch.ts';
-import { BOARD_SYSTEMCTL, endUnits } from '../../support/ssh-board-units.ts';
-import { type SshBoard, startSshBoard } from '../../support/ssh-server.ts';
+import { startSshBoards, tracedMember } from '../../support/ssh-server.ts';
 import { until } from '../../support/until.ts';
-import { byTime, stays, type TraceLine } from './judge.ts';
+import { readTraces, stays } from './judge.ts';
 import { LEASE_MS, STEPPED_CHARGING, STEPPED_PROGRAM, steppedBoard } from './stepped-robot.ts';
 
 const scratch = scratchFolder();
@@ -24,20 +22,13 @@ const PROGRAM = './program/stepped_robot.py';
 /** Outlasts any restart, also on a busy machine. */
 const DOCKED_LEASE_MS = 90_000;
 const WAIT_MS = 2 * DOCKED_LEASE_MS;
-const boards = new Map<string, SshBoard>();
+let boards: Awaited<ReturnType<typeof startSshBoards>>;
 const at = (name: string): string => join(scratch, name);
 let mosquitto: Mosquitto;
 
 /** While `ID.fails` exists, that member exits if its swarm file has the new guard. */
-function member(command: string): string {
-  return `#!/bin/sh
-case $1 in robot | pad) ;; *) exit 0 ;; esac
-if [ -e "${at('$2.fails')}" ] && grep -q 'guard: hub' "$4"; then exit 7; fi
-export ROOST_STATE="$ROOST_ROOT/var/lib/roost" ROOST_HEALTH="$ROOST_ROOT/run/roost/health"
-mkdir -p "$ROOST_ROOT/run/roost"
-exec ${command} "$@" --trace "${at('$2.ndjson')}"
-`;
-}
+const FAILS = `if [ -e "${at('$2.fails')}" ] && grep -q 'guard: hub' "$4"; then exit 7; fi`;
+const member = (command: string) => tracedMember(command, scratch, FAILS);
 
 function writeSwarm(guard: GuardName): void {
   const robot = (id: string, steps: object): string =>
@@ -57,17 +48,8 @@ function writeSwarm(guard: GuardName): void {
 beforeAll(async () => {
   mosquitto = await startMosquitto();
   cpSync(STEPPED_PROGRAM, at(PROGRAM));
-  writeNewSecret(at('swarm.key'), newKeyText());
-  writeNewSecret(at('swarm.master'), newMasterText());
-  const cases: string[] = [];
-  for (const id of MEMBERS) {
-    const board = await startSshBoard(at(id));
-    board.program('systemctl', BOARD_SYSTEMCTL);
-    mkdirSync(join(board.root, 'etc/systemd'), { recursive: true });
-    boards.set(id, board);
-    cases.push(`*@${id}.board*) exec ${board.client} -o HostName=127.0.0.1 "$@" ;;`);
-  }
-  writeFileSync(at('ssh'), `#!/bin/sh\ncase "$*" in\n${cases.join('\n')}\nesac\n`, { mode: 0o755 });
+  writeKeys(scratch, { master: true });
+  boards = await startSshBoards(scratch, MEMBERS);
   const old = installMember(LATEST_RELEASE, at('released'));
   makeRelease(at('old'), { program: member(`${process.execPath} ${old}`), version: '0.7.0' });
   makeRelease(at('new'), { program: member(ROOST), version: '0.8.0' });
@@ -75,17 +57,12 @@ beforeAll(async () => {
 });
 
 afterAll(async () => {
-  for (const board of boards.values()) {
-    await board.stop();
-    endUnits(board.root);
-  }
+  await boards.dispose();
   await mosquitto.dispose();
 });
 
 async function flash(code: number, ...argv: string[]): Promise<Outcome> {
-  const user = boards.get('r1')!.address.split('@')[0];
-  const options = { cwd: scratch, env: { ROOST_SSH: at('ssh') } };
-  const outcome = await roost(['flash', ...argv, '--ssh', `${user}@%id.board`], options);
+  const outcome = await boards.flash(...argv);
   expect(outcome.code, outcome.stderr).toBe(code);
   return outcome;
 }
@@ -93,21 +70,13 @@ async function flash(code: number, ...argv: string[]): Promise<Outcome> {
 /** For each board, the version and guard that it runs. */
 function deployed(): string[] {
   return MEMBERS.map((id) => {
-    const read = (path: string) =>
-      readFileSync(join(boards.get(id)!.root, 'opt/roost/current', path), 'utf8');
+    const read = (path: string) => boards.read(id, `current/${path}`);
     const { version } = JSON.parse(read('release/manifest.json'));
     return `${version} ${/guard: (\w+)/.exec(read('etc/swarm.yaml'))![1]}`;
   });
 }
 
-function lines(): TraceLine[] {
-  // The last line may be half written.
-  const of = (id: string) =>
-    readFileSync(at(`${id}.ndjson`), 'utf8')
-      .split('\n')
-      .slice(0, -1);
-  return byTime(MEMBERS.flatMap(of).map((line) => JSON.parse(line) as TraceLine));
-}
+const lines = () => readTraces(MEMBERS.map((id) => join(scratch, `${id}.ndjson`)));
 
 function mandateArrives(): Promise<void> {
   const isGiven = async (): Promise<boolean> => {

@@ -35,17 +35,17 @@ import { offlineText } from '../../../tools/flash/ota/update-connection.ts';
 import { outcomeText, outdatedText } from '../../../tools/flash/ota.ts';
 import { readRelease } from '../../../tools/release/read-release.ts';
 import { ROOST } from '../../bin/run-roost.ts';
+import { ARCH } from '../../support/fake-release.ts';
 import {
   etcTar,
   type FakeRelease,
   GuardBoard,
   makeFakeRelease,
-  ownArch,
 } from '../../support/guard-board.ts';
 import { type Mosquitto, startMosquitto } from '../../support/mosquitto.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { until } from '../../support/until.ts';
-import { judge, type TraceLine } from './judge.ts';
+import { judge, readTraces } from './judge.ts';
 import { killAll, type RunningProcess, run } from './run.ts';
 import { finalError, messagePattern } from './stable-text.ts';
 import { monoMs } from './swarm.ts';
@@ -96,7 +96,7 @@ function release(version: string, behaviour: 'well' | 'exits', files: Record<str
   const parent = join(scratch, 'releases');
   mkdirSync(parent, { recursive: true });
   const manifest = JSON.stringify({
-    ...{ schemaVersion: 1, name: 'roost', version, arch: ownArch(), node: '24.21.0', wire: 1 },
+    ...{ schemaVersion: 1, name: 'roost', version, arch: ARCH, node: '24.21.0', wire: 1 },
   });
   const all = { 'bin/roost': PROGRAM, 'manifest.json': manifest, ...files };
   return makeFakeRelease(parent, { version, behaviour, files: all });
@@ -115,15 +115,8 @@ function member(role: 'robot' | 'pad', id: string): RunningProcess {
 }
 
 /** All that the members have traced so far. */
-function traced(): TraceLine[] {
-  return [join(root, 'r1.ndjson'), join(scratch, 'r2.ndjson'), join(scratch, 'p1.ndjson')].flatMap(
-    (path) =>
-      readFileSync(path, 'utf8')
-        .split('\n')
-        .slice(0, -1)
-        .map((line) => JSON.parse(line) as TraceLine),
-  );
-}
+const traced = () =>
+  readTraces([join(root, 'r1.ndjson'), ...['r2', 'p1'].map((id) => join(scratch, `${id}.ndjson`))]);
 
 /** What roost-update.path does. */
 let guard: Promise<string> | null = null;

@@ -1,6 +1,6 @@
 // What stands in the way of flashing over ssh; who may do it; and the same on the machine itself.
 
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { openSshShell } from '../../../tools/shell/ssh/ssh-shell.ts';
@@ -35,36 +35,6 @@ describe('flashing fails and leaves the board unchanged with', () => {
     data: RegExp,
     prepare: () => string[] | Promise<string[]>,
   ][] = [
-    [
-      'a package for another architecture',
-      3,
-      /(?=.*amd64)(?=.*arm64).*--arch/,
-      () => {
-        release('other', { arch: process.arch === 'arm64' ? 'amd64' : 'arm64' });
-        return ['r1', '--image', 'other'];
-      },
-    ],
-    [
-      'a 32-bit system',
-      3,
-      /armhf/,
-      () => {
-        board.program('dpkg', 'echo armhf');
-        return ['r1', '--image', 'two'];
-      },
-    ],
-    [
-      'a full disk',
-      3,
-      /\b1(\.0)? MB.*apt-get clean/,
-      () => {
-        board.program(
-          'df',
-          'echo "Filesystem 1024-blocks Used Available Capacity Mounted on"; echo "x 9 9 1000 9 /"',
-        );
-        return ['r1', '--image', 'two'];
-      },
-    ],
     [
       'a disk that fills up during the copy',
       3,
@@ -125,31 +95,8 @@ describe('flashing fails and leaves the board unchanged with', () => {
       /-oProxyCommand.*user@host:port/,
       () => ['r1', '--ssh', `-oProxyCommand=touch ${orchard}/x`],
     ],
-    [
-      'a package that was tampered with',
-      3,
-      /tampered: .*lib\/big\.bin/,
-      () => {
-        cpSync(join(orchard, 'one'), join(orchard, 'tampered'), { recursive: true });
-        writeFileSync(join(orchard, 'tampered/lib/big.bin'), 'something else');
-        return ['r1', '--image', 'tampered'];
-      },
-    ],
     ['an unknown member', 3, /r9.*r1/, () => ['r9', '--image', 'one']],
     ['a missing package', 3, /none\.deb/, () => ['r1', '--image', 'none.deb']],
-    ['the board of another member', 3, /r1.*r2.*--force/, () => ['r2', '--image', 'one']],
-    [
-      'a clock that is ahead',
-      3,
-      /timedatectl/,
-      () => {
-        board.program(
-          'date',
-          '[ "$1" != +%s ] || { echo $(($(/bin/date +%s) + 7200)); exit; }\nexec /bin/date "$@"',
-        );
-        return ['r1', '--image', 'one'];
-      },
-    ],
     [
       'a release that refuses the configuration',
       3,

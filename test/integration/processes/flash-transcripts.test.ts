@@ -4,7 +4,6 @@ import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { newKeyText } from '../../../firmware/settings/key.ts';
-import { roost } from '../../bin/run-roost.ts';
 import { recordedSite } from '../../support/recorded-site.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 
@@ -49,12 +48,11 @@ async function transcript(swarm: string) {
   const runs: string[] = [];
   async function flash(options: string, image = 'one'): Promise<void> {
     const before = contents(site.folder);
-    const args = ['flash', ...options.split(' '), '--image', `../${image}`];
-    const env = { ROOST_SSH: site.client };
-    const { code, stdout, stderr } = await roost(args, { cwd: site.folder, env });
+    const line = `flash ${options} --image ../${image}`;
+    const { code, stdout, stderr } = await site.roost(line);
     const written = [...contents(site.folder)].filter(([path, text]) => before.get(path) !== text);
     const lines = [
-      `$ roost ${args.join(' ')}`,
+      `$ roost ${line}`,
       stderr + stdout,
       ...site.takeChanges().map((change) => `> ${change}`),
       `exit ${code}; wrote ${written.map(([path]) => path).join(', ') || 'nothing'}\n`,

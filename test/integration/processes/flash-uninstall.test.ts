@@ -1,6 +1,5 @@
 import { existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { roost } from '../../bin/run-roost.ts';
 import { recordedSite } from '../../support/recorded-site.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 
@@ -13,8 +12,7 @@ pads: [{ id: p1, board: virtual }]
 
 async function installedSite() {
   const site = await recordedSite(scratch, SWARM);
-  const flash = (options: string) =>
-    roost(['flash', ...options.split(' ')], { cwd: site.folder, env: { ROOST_SSH: site.client } });
+  const flash = (options: string) => site.roost(`flash ${options}`);
   expect(await flash('--all --image ../one')).toMatchObject({ code: 0 });
   const installed = () => ['r1', 'r2', 'p1'].filter((id) => existsSync(site.path(id, 'opt/roost')));
   return { ...site, flash, installed };

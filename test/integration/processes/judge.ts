@@ -5,6 +5,7 @@
  * check is a pure function over trace lines and returns what is wrong, in words; nothing is fine.
  */
 
+import { readFileSync } from 'node:fs';
 import { type AlarmCode, type ExitReason, isControllerFence } from '../../../src/protocol/index.ts';
 
 /** A line of a trace, as docs have it; further fields depend on the event. */
@@ -309,4 +310,10 @@ export function compare(a: readonly [number, number], b: readonly [number, numbe
 
 function show([epoch, counter]: readonly [number, number]): string {
   return `(${epoch},${counter})`;
+}
+
+/** The whole lines that these traces have so far, by time. */
+export function readTraces(paths: readonly string[]): TraceLine[] {
+  const lines = paths.flatMap((path) => readFileSync(path, 'utf8').split('\n').slice(0, -1));
+  return byTime(lines.map((line) => JSON.parse(line) as TraceLine));
 }

@@ -4,15 +4,13 @@
  */
 
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach } from 'vitest';
-import { newKeyText, writeNewSecret } from '../../../firmware/settings/key.ts';
-import { newMasterText } from '../../../tools/keys/master.ts';
 import { type Outcome, roost } from '../../bin/run-roost.ts';
 import { type FakeReleaseOptions, makeRelease } from '../../support/fake-release.ts';
+import { writeSwarm } from '../../support/owner-folder.ts';
 import { scratchFolder } from '../../support/scratch.ts';
-import { BOARD_SYSTEMCTL, endUnits } from '../../support/ssh-board-units.ts';
 import { type SshBoard, startSshBoard } from '../../support/ssh-server.ts';
 
 /** Nothing here is about how quick the machine is. */
@@ -27,23 +25,11 @@ export let orchard: string;
 export async function openBoard(): Promise<void> {
   const folder = join(scratch, `${count++}`);
   orchard = join(folder, 'orchard');
-  mkdirSync(orchard, { recursive: true });
-  writeFileSync(
-    join(orchard, 'swarm.yaml'),
-    'swarm: orchard\nzone: main\nkey: { file: ./swarm.key }\nradio: { mqtt: "mqtt://hub" }\n' +
-      'robots: [{ id: r1, board: virtual }, { id: r2, board: virtual }]\npads: [{ id: p1, board: virtual }]\n',
-  );
-  writeNewSecret(join(orchard, 'swarm.key'), newKeyText());
-  writeNewSecret(join(orchard, 'swarm.master'), newMasterText());
+  writeSwarm(orchard, { swarm: 'orchard' }, { master: true });
   board = await startSshBoard(join(folder, 'board'));
-  board.program('systemctl', BOARD_SYSTEMCTL);
-  mkdirSync(join(board.root, 'etc/systemd'), { recursive: true });
 }
 
-export async function closeBoard(): Promise<void> {
-  await board.stop();
-  endUnits(board.root);
-}
+export const closeBoard = (): Promise<void> => board.dispose();
 
 /** A board for each test. */
 export function eachItsBoard(): void {

@@ -1,17 +1,16 @@
 // A bare Debian becomes a robot over ssh, and is flashed again and again: the real command, sshd, guard, units and release.
 
 import { execFileSync } from 'node:child_process';
-import { chmodSync, cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { chmodSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { newKeyText, writeNewSecret } from '../../../firmware/settings/key.ts';
 import { formatBytes } from '../../../src/common/format.ts';
-import { newMasterText } from '../../../tools/keys/master.ts';
 import { type Outcome, ROOST, roost } from '../../bin/run-roost.ts';
 import { type RunningProcess, run } from '../../integration/processes/run.ts';
+import { variantOf } from '../../support/fake-release.ts';
 import { freePort } from '../../support/free-port.ts';
-import { writeSums } from '../../support/guard-board.ts';
 import { type Mosquitto, startMosquitto } from '../../support/mosquitto.ts';
+import { writeKeys } from '../../support/owner-folder.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { type Machine, makeMachine } from './machine.ts';
 import { poll } from './poll.ts';
@@ -38,8 +37,7 @@ beforeAll(async () => {
     `swarm: orchard\nzone: main\nkey: { file: ./swarm.key }\nradio: { mqtt: "mqtt://${machine.host}:${port}" }\n` +
       `robots:\n${['r1', 'r2', 'r3'].map(robot).join('')}pads:\n  - { id: p1, board: { virtual: {} } }\n`,
   );
-  writeNewSecret(join(scratch, 'swarm.key'), newKeyText());
-  writeNewSecret(join(scratch, 'swarm.master'), newMasterText());
+  writeKeys(scratch, { master: true });
   const file = join(scratch, 'swarm.yaml');
   await machine.boot();
   others = [
@@ -81,15 +79,6 @@ async function flash(...argv: string[]): Promise<Outcome & { seconds: string }> 
   return { ...outcome, seconds: ((performance.now() - beganMs) / 1000).toFixed(1) };
 }
 
-/** The release of this checkout with something of it changed, in a folder. */
-function variant(from: string, name: string, change: (folder: string) => void): string {
-  const folder = join(scratch, name);
-  cpSync(from, folder, { recursive: true });
-  change(folder);
-  writeSums(folder);
-  return folder;
-}
-
 const status = async () => JSON.parse((await flash('--status', '--json')).stdout);
 
 test('a bare board is flashed and updated over SSH, and rolls back a bad build', async () => {
@@ -118,7 +107,7 @@ test('a bare board is flashed and updated over SSH, and rolls back a bad build',
   expect(JSON.parse(same.stdout)).toMatchObject({ verdict: 'unchanged', bytesSent: 0 });
   say(`nothing new: ${same.seconds} s`);
 
-  const next = variant(folder, 'next', (at) =>
+  const next = variantOf(folder, join(scratch, 'next'), (at) =>
     writeFileSync(join(at, 'LICENSES'), 'another text\n'),
   );
   const update = await flash('--image', next, '--json');
@@ -128,7 +117,7 @@ test('a bare board is flashed and updated over SSH, and rolls back a bad build',
   expect(second.bytesSent).toBeLessThan(100_000);
   say(`an update of one file: ${update.seconds} s, ${formatBytes(second.bytesSent)} sent`);
 
-  const bad = variant(folder, 'bad', (at) => {
+  const bad = variantOf(folder, join(scratch, 'bad'), (at) => {
     const program = '#!/bin/sh\n[ "$1" = check ] && exit\necho "no such pin" >&2\nexit 7\n';
     writeFileSync(join(at, 'bin/roost'), program);
   });

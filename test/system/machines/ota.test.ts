@@ -10,8 +10,8 @@ import { PROGRAM_LIST, programList } from '../../../tools/flash/program/program-
 import { etcTar } from '../../../tools/shell/tar-stream.ts';
 import { ROOST, roost } from '../../bin/run-roost.ts';
 import { type RunningProcess, run } from '../../integration/processes/run.ts';
+import { variantOf } from '../../support/fake-release.ts';
 import { freePort } from '../../support/free-port.ts';
-import { writeSums } from '../../support/guard-board.ts';
 import { type Mosquitto, startMosquitto } from '../../support/mosquitto.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { type Machine, makeMachine } from './machine.ts';
@@ -68,14 +68,6 @@ async function install(deb: string, id: string): Promise<void> {
   await machine.run(`${slots} try "$(${slots} deploy ${id} --etc </root/etc.tar)"`);
 }
 
-function variant(from: string, name: string, change: (folder: string) => void): string {
-  const folder = join(scratch, name);
-  cpSync(from, folder, { recursive: true });
-  change(folder);
-  writeSums(folder);
-  return folder;
-}
-
 async function flash(...argv: string[]) {
   const beganMs = performance.now();
   const all = ['flash', 'r1', '--ota', '-c', file, '--json', ...argv];
@@ -101,7 +93,7 @@ test('an update over MQTT is installed, and a build that exits is rolled back', 
   const health = () => machine.run('cat /run/roost/health');
   await poll('the member joins', async () => (await health()).includes('radio=joined'));
 
-  const next = variant(tree.folder, 'next', (at) =>
+  const next = variantOf(tree.folder, join(scratch, 'next'), (at) =>
     writeFileSync(join(at, 'LICENSES'), `another text\n${'x'.repeat(700_000)}\n`),
   );
   const good = await flash('--image', next);
@@ -117,7 +109,7 @@ test('an update over MQTT is installed, and a build that exits is rolled back', 
   expect(await health()).toMatch(/radio=joined/);
   await poll('the update folder is clear', isClear);
 
-  const bad = variant(tree.folder, 'bad', (at) => {
+  const bad = variantOf(tree.folder, join(scratch, 'bad'), (at) => {
     const whole = readFileSync(join(at, 'bin/roost'), 'utf8').replace(
       '\n',
       '\n[ "$1" != robot ] || { echo "no such pin" >&2; exit 7; }\n',

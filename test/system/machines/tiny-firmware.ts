@@ -7,13 +7,8 @@
 import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import {
-  etcTar,
-  type FakeRelease,
-  makeFakeRelease,
-  ownArch,
-  tarOf,
-} from '../../support/guard-board.ts';
+import { ARCH } from '../../support/fake-release.ts';
+import { etcTar, type FakeRelease, makeFakeRelease, tarOf } from '../../support/guard-board.ts';
 import type { Machine } from './machine.ts';
 
 /** `crashes`: it runs well until somebody makes the file /var/lib/roost/crash. */
@@ -92,7 +87,7 @@ export function tinyPackage(parent: string, release: FakeRelease): string {
   const version = release.id.split('-')[0];
   writeFileSync(
     join(control, 'control'),
-    `Package: roost\nVersion: ${version}\nArchitecture: ${ownArch()}\nMaintainer: nobody <nobody@example.org>\nDescription: tiny\n`,
+    `Package: roost\nVersion: ${version}\nArchitecture: ${ARCH}\nMaintainer: nobody <nobody@example.org>\nDescription: tiny\n`,
   );
   const file = join(parent, `roost_${release.id}.deb`);
   execFileSync('dpkg-deb', ['--root-owner-group', '-Znone', '-b', folder, file]);

@@ -7,6 +7,7 @@ import { firmwareHex } from '../../../sim/emulators/board/mcu/firmware.ts';
 import { boardSetupOf } from '../../../tools/board/action.ts';
 import { roostHere } from '../../bin/roost-here.ts';
 import { normalize } from '../../support/messages.ts';
+import { swarmText } from '../../support/owner-folder.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 
 const CHECKOUT = join(import.meta.dirname, '../../..');
@@ -15,13 +16,7 @@ const FILES = {
   'text.hex': 'mine',
   'empty.hex': ':00000001FF',
   'loader.hex': ':017D00000082\n:00000001FF\n',
-  'swarm.yaml': `swarm: test
-zone: main
-key: { env: ROOST_KEY }
-radio: { mqtt: "mqtt://hub" }
-robots: [{ id: r1, board: virtual }]
-pads: [{ id: p1, board: virtual }]
-`,
+  'swarm.yaml': swarmText({ key: '{ env: ROOST_KEY }' }),
 };
 for (const [name, text] of Object.entries(FILES)) writeFileSync(join(scratch, name), text);
 

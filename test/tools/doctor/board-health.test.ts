@@ -6,6 +6,7 @@ import { readEvidence, slowestSaveMs } from '../../../tools/doctor/board/evidenc
 import { boardRows, hardwareNeeds } from '../../../tools/doctor/board/rows.ts';
 import { speedRow } from '../../../tools/doctor/storage.ts';
 import { writeTree } from '../../support/file-tree.ts';
+import { swarmText } from '../../support/owner-folder.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 
 type Texts = Record<string, string>;
@@ -133,12 +134,11 @@ test('the slowest recorded save is that of the latest run', () => {
 });
 
 test("a member's needs come from its board and its radio", () => {
-  const text = `swarm: farm
-zone: main
-key: { file: ./swarm.key }
-radio: { serial: { path: /dev/serial0, driver: transparent, module: hc12 } }
-robots: [{ id: r1, board: { johnny-five: gpio } }]
-pads: [{ id: p1, board: { johnny-five: firmata, port: /dev/ttyACM0 } }]`;
+  const text = swarmText({
+    radio: '{ serial: { path: /dev/serial0, driver: transparent, module: hc12 } }',
+    robots: '[{ id: r1, board: { johnny-five: gpio } }]',
+    pads: '[{ id: p1, board: { johnny-five: firmata, port: /dev/ttyACM0 } }]',
+  });
   const config = loadSwarm(join(machine({ 'swarm.yaml': text }), 'swarm.yaml'));
   expect(['r1', 'p1'].map((id) => hardwareNeeds(config, id))).toEqual([
     { gpio: true, sensors: ['ina219'], ports: ['/dev/serial0'] },

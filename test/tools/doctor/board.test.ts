@@ -1,5 +1,5 @@
-import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { mkdirSync, mkdtempSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { diskRow, rootRow } from '../../../tools/doctor/board/disk.ts';
 import { installedMember, releaseRow, runningRow } from '../../../tools/doctor/board/installed.ts';
@@ -8,22 +8,14 @@ import { gpioRow, i2cRow } from '../../../tools/doctor/board/pins.ts';
 import { powerRow, temperatureRow } from '../../../tools/doctor/board/power.ts';
 import { boardRows } from '../../../tools/doctor/board/rows.ts';
 import { isDebugPlug } from '../../../tools/doctor/radio-echo.ts';
+import { writeTree } from '../../support/file-tree.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 
-let made = 0;
 const scratch = scratchFolder();
 
 /** A machine that has these files alone. */
-function machine(files: Record<string, string>): string {
-  made += 1;
-  const root = join(scratch, String(made));
-  mkdirSync(root);
-  for (const [path, text] of Object.entries(files)) {
-    mkdirSync(dirname(join(root, path)), { recursive: true });
-    writeFileSync(join(root, path), text);
-  }
-  return root;
-}
+const machine = (files: Record<string, string>) =>
+  writeTree(mkdtempSync(join(scratch, 'pi-')), files);
 
 const nobody = () => null;
 const bare = machine({});

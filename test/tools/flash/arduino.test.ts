@@ -6,22 +6,15 @@ import { expect, test } from 'vitest';
 import { portInUseError, stateAfter, stepText } from '../../../tools/flash/arduino.ts';
 import { roostHere } from '../../bin/roost-here.ts';
 import { normalize } from '../../support/messages.ts';
+import { writeSwarm } from '../../support/owner-folder.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 
 const scratch = scratchFolder();
 writeFileSync(join(scratch, 'radio'), '');
-writeFileSync(
-  join(scratch, 'swarm.yaml'),
-  `swarm: flashed
-zone: east
-key: { file: ./swarm.key }
-radio: { serial: { driver: transparent, module: hc12, path: ${scratch}/radio } }
-robots:
-  - { id: r1, rank: 1, board: virtual }
-  - { id: r2, rank: 2, board: { johnny-five: firmata, port: ${scratch}/uno } }
-pads: [{ id: p1, board: virtual }]
-`,
-);
+writeSwarm(scratch, {
+  radio: `{ serial: { driver: transparent, module: hc12, path: ${scratch}/radio } }`,
+  robots: `[{ id: r1, board: virtual }, { id: r2, board: { johnny-five: firmata, port: ${scratch}/uno } }]`,
+});
 
 const flash = (line: string) =>
   roostHere(['flash', '--arduino', ...line.split(' ')], { cwd: scratch });

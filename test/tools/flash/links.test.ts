@@ -7,11 +7,11 @@ import type { Guard } from '../../../tools/flash/board/guard.ts';
 import { runTrial } from '../../../tools/flash/board/trial.ts';
 import { etcFilesOf } from '../../../tools/flash/etc/etc-files.ts';
 import { warnOfAddress, warnOfHostNames } from '../../../tools/shell/host-names.ts';
+import { shellSaying } from '../../support/board-shell.ts';
 import { makeRelease } from '../../support/fake-release.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { linkSwarm, loopbackUdp } from '../link-swarm.ts';
 import { fakeCard, SSH_KEY } from './sd/fake-card.ts';
-import { shellSaying } from './shell-saying.ts';
 
 const scratch = scratchFolder();
 const HUB = { mqtt: 'mqtt://hub' };

@@ -3,10 +3,10 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { newKeyText, writeNewSecret } from '../../../firmware/settings/key.ts';
 import { askSecret } from '../../../tools/cli/confirm.ts';
 import { roostHere } from '../../bin/roost-here.ts';
 import { makeRelease } from '../../support/fake-release.ts';
+import { writeSwarm } from '../../support/owner-folder.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { fakeCard, SSH_KEY } from './sd/fake-card.ts';
 
@@ -16,12 +16,7 @@ let cards = 0;
 const newCard = () => fakeCard(at(`card-${++cards}`), 'trixie');
 
 beforeAll(() => {
-  writeFileSync(
-    at('swarm.yaml'),
-    'swarm: orchard\nzone: main\nkey: { file: ./swarm.key }\nradio: { mqtt: "mqtt://hub" }\n' +
-      'robots: [{ id: r1, board: virtual }, { id: r2, board: virtual }]\npads: [{ id: p1, board: virtual }]\n',
-  );
-  writeNewSecret(at('swarm.key'), newKeyText());
+  writeSwarm(scratch, { swarm: 'orchard' });
   writeFileSync(at('id.pub'), `${SSH_KEY}\n`);
   writeFileSync(at('password'), 'correct horse\n');
   makeRelease(at('release'), { arch: 'arm64' });

@@ -3,10 +3,10 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { writeNewKey } from '../../../firmware/settings/key.ts';
 import { summary } from '../../../tools/flash/boards.ts';
 import type { FlashOptions } from '../../../tools/flash/context.ts';
 import { programRows } from '../../../tools/flash/status.ts';
+import { writeProgramSwarm } from '../../support/folder-flash.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 
 const scratch = scratchFolder();
@@ -21,19 +21,8 @@ test('--all groups the members by their verdict', () => {
 });
 
 test("--status shows both versions if the board's program differs from the local one", () => {
-  const config = join(scratch, 'swarm.yaml');
-  writeNewKey(join(scratch, 'swarm.key'));
+  const config = writeProgramSwarm(scratch, '{ program: [python3, ./drive.py] }');
   writeFileSync(join(scratch, 'drive.py'), 'pass\n');
-  writeFileSync(
-    config,
-    `swarm: farm
-zone: main
-key: { file: ./swarm.key }
-radio: { mqtt: "mqtt://hub" }
-robots: [{ id: r1, board: { program: [python3, ./drive.py] } }]
-pads: [{ id: p1, board: virtual }]
-`,
-  );
   const command = { config, set: [] as readonly string[] } as FlashOptions;
   const rows = programRows({ program: { version: 'VERSION', files: 5 } }, command, 'r1');
   expect(rows.join().replace(/[0-9a-f]{12}/, '<hash>')).toMatchInlineSnapshot(

@@ -25,9 +25,7 @@ describe.each(['typescript', 'johnny-five'])('--board %s', (board) => {
     const { code, read } = await init(`--board ${board}`, manifest);
     expect([code, read('package.json')]).toEqual([0, manifest]);
     expect(read('swarm.yaml')).toContain(`program: [node, ./rover.${extension}]`);
-    expect(read(`rover.${extension}`)).toContain(
-      `from 'test/bin/commands/init/motors.${extension}'`,
-    );
+    expect(read(`rover.${extension}`)).toContain(`from './motors.${extension}'`);
     expect(read(`motors.${extension}`)).toContain('export async function driveTo');
   });
 

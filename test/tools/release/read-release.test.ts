@@ -4,7 +4,6 @@ import {
   appendFileSync,
   existsSync,
   mkdirSync,
-  readdirSync,
   readFileSync,
   rmSync,
   symlinkSync,
@@ -13,30 +12,15 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { create } from 'tar';
-import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
-import { readRelease } from '../../../tools/release/read-release.ts';
-import { writeSums } from '../../support/guard-board.ts';
+import { beforeEach, describe, expect, test } from 'vitest';
+import { writeSums } from '../../support/fake-release.ts';
 import { normalize } from '../../support/messages.ts';
 import { scratchFolder } from '../../support/scratch.ts';
+import { refusal, watchUnpacking } from './unpacking.ts';
 
 const scratch = scratchFolder();
-// A separate temporary directory shows what is left behind.
-const unpackedTo = join(scratch, 'tmp');
-mkdirSync(unpackedTo);
-beforeAll(() => void vi.stubEnv('TMPDIR', unpackedTo));
-afterAll(() => void vi.unstubAllEnvs());
+const unpacked = watchUnpacking(scratch);
 const folder = join(scratch, 'release');
-
-const unpacked = () => readdirSync(tmpdir()).filter((name) => name.startsWith('roost-release-'));
-async function refusal(path: string): Promise<string> {
-  try {
-    await using _release = await readRelease(path);
-    return 'was taken';
-  } catch (error) {
-    const { name, message } = error as Error;
-    return `${name}: ${message}`;
-  }
-}
 
 beforeEach(() => {
   rmSync(folder, { recursive: true, force: true });

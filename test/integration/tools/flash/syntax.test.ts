@@ -2,8 +2,8 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { checkSyntax } from '../../../../tools/flash/program/syntax.ts';
+import { folderShell } from '../../../support/board-shell.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
-import { folderShell } from '../../../tools/flash/folder-shell.ts';
 
 const root = scratchFolder();
 const customized = scratchFolder();

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { advanceClock } from '../../../../tools/flash/board/board-clock.ts';
-import type { BoardShell } from '../../../../tools/shell/board-shell.ts';
+import { fakeShell } from '../../../support/board-shell.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 
 const scratch = scratchFolder();
@@ -21,19 +21,15 @@ async function advance(behindS: number, given: Record<string, string> = {}) {
     writeFileSync(join(cwd, name), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
   writeFileSync(join(cwd, 'set'), '');
   const env = { PATH: cwd, CLOCK: String(Math.round(Date.now() / 1000) - behindS), ...given };
-  const shell: BoardShell = {
-    shown: 'pi@r1',
-    manualCommand: (command) => command,
-    close: async () => {},
-    async run(script, { args = [] } = {}) {
-      const result = spawnSync('/bin/sh', ['-c', script, 'roost', ...args], {
-        cwd,
-        env,
-        encoding: 'utf8',
-      });
-      return { ...result, code: result.status, isCut: false };
-    },
-  };
+  const shell = fakeShell((script, { args = [] }) => {
+    const options = { cwd, env, encoding: 'utf8' } as const;
+    const { status, stdout, stderr } = spawnSync(
+      '/bin/sh',
+      ['-c', script, 'roost', ...args],
+      options,
+    );
+    return { code: status, stdout, stderr };
+  });
   const [logs, warnings]: [string[], string[]] = [[], []];
   await advanceClock(shell, {
     log: (line) => logs.push(line),

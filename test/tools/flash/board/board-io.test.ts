@@ -7,13 +7,10 @@ import { buffer } from 'node:stream/consumers';
 import { expect, test } from 'vitest';
 import { warnOfDevices } from '../../../../tools/flash/board/board-survey.ts';
 import { parseVerdict } from '../../../../tools/flash/board/guard.ts';
-import {
-  type BoardShell,
-  errorSummary,
-  shellCommand,
-} from '../../../../tools/shell/board-shell.ts';
+import { errorSummary, shellCommand } from '../../../../tools/shell/board-shell.ts';
 import { parseFailedLog } from '../../../../tools/shell/journal.ts';
 import { etcTar, releaseTar } from '../../../../tools/shell/tar-stream.ts';
+import { folderShell } from '../../../support/board-shell.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 
 const scratch = scratchFolder();
@@ -103,15 +100,8 @@ test("a release's archive has only the named files, and their bytes are counted"
 
 test('missing or inaccessible ports and pins are reported with a fix', async () => {
   const said: string[] = [];
-  const shell: BoardShell = {
-    shown: 'pi@r3',
-    manualCommand: (command) => `ssh pi@r3 ${command}`,
-    async run(script, { args = [] } = {}) {
-      const stdout = execFileSync('sh', ['-c', script, 'roost', ...args], { encoding: 'utf8' });
-      return { code: 0, stdout, stderr: '', isCut: false };
-    },
-    close: async () => {},
-  };
+  const manualCommand = (command: string) => `ssh pi@r3 ${command}`;
+  const shell = { ...folderShell(scratch), shown: 'pi@r3', manualCommand };
   const warn = (line: string) => said.push(line);
   await warnOfDevices({ shell, warn }, ['/dev/null', '/dev/ttyNone 7'], ['dialout']);
   expect(said).toMatchInlineSnapshot(`

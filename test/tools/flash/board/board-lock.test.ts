@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 import { lockBoard } from '../../../../tools/flash/board/board-lock.ts';
+import { folderShell } from '../../../support/board-shell.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
-import { folderShell } from '../folder-shell.ts';
 
 const scratch = scratchFolder();
 const asRoot = true;

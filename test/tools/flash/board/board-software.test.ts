@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { checkMosquitto, checkSoftware } from '../../../../tools/flash/board/board-software.ts';
-import { shellSaying } from '../shell-saying.ts';
+import { shellSaying } from '../../../support/board-shell.ts';
 
 const check = (stdout: string, mayRefuse = true) =>
   checkSoftware(shellSaying(stdout), { id: 'r1', command: ['python3'], mayRefuse });

@@ -8,8 +8,9 @@ import { rollBack } from '../../../../tools/flash/board/installed-board.ts';
 import type { FlashOptions } from '../../../../tools/flash/context.ts';
 import { boardStatus } from '../../../../tools/flash/status.ts';
 import { readRelease } from '../../../../tools/release/read-release.ts';
-import type { BoardShell, CommandResult } from '../../../../tools/shell/board-shell.ts';
+import type { CommandResult } from '../../../../tools/shell/board-shell.ts';
 import { FlashError } from '../../../../tools/shell/flash-error.ts';
+import { fakeShell } from '../../../support/board-shell.ts';
 import { makeRelease } from '../../../support/fake-release.ts';
 import { flashOverShell } from '../../../support/folder-flash.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
@@ -35,22 +36,16 @@ function boardWith(facts: string, given: Answers = {}) {
     ...given,
   };
   const commands: string[] = [];
-  const shell: BoardShell = {
-    shown: 'pi@r1',
-    manualCommand: (command) => command,
-    async run(script, { args = [], input, onLine } = {}) {
-      if (script.includes('flock')) onLine?.('held');
-      // An unread archive would still open its files after the test has removed them.
-      if (input instanceof Readable) await input.toArray();
-      commands.push(args.join(' '));
-      // The only script without arguments whose output matters asks whether a guard is installed.
-      const answer = args.length === 0 ? 'yes' : (answers[args[0]!] ?? '');
-      if (answer instanceof FlashError) throw answer;
-      const result = typeof answer === 'string' ? { stdout: answer } : answer;
-      return { code: 0, stdout: '', stderr: '', isCut: false, ...result };
-    },
-    close: async () => {},
-  };
+  const shell = fakeShell(async (script, { args = [], input, onLine }) => {
+    if (script.includes('flock')) onLine?.('held');
+    // An unread archive would still open its files after the test has removed them.
+    if (input instanceof Readable) await input.toArray();
+    commands.push(args.join(' '));
+    // The only script without arguments whose output matters asks whether a guard is installed.
+    const answer = args.length === 0 ? 'yes' : (answers[args[0]!] ?? '');
+    if (answer instanceof FlashError) throw answer;
+    return typeof answer === 'string' ? { stdout: answer } : answer;
+  });
   return { shell, commands };
 }
 

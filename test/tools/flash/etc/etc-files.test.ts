@@ -9,8 +9,8 @@ import { memberCredentials } from '../../../../firmware/mqtt/broker-access.ts';
 import { newKeyText, writeNewSecret } from '../../../../firmware/settings/key.ts';
 import { formatKeyFile, parseKeyFile } from '../../../../firmware/settings/key-text.ts';
 import { type Etc, etcFilesOf } from '../../../../tools/flash/etc/etc-files.ts';
-import { newMasterText } from '../../../../tools/keys/master.ts';
 import { normalize, thrownBy } from '../../../support/messages.ts';
+import { writeKeys } from '../../../support/owner-folder.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 
 const root = scratchFolder();
@@ -18,6 +18,8 @@ let count = 0;
 
 /** Each swarm gets a numbered folder. */
 const CASE_FOLDER = { case: /(?<=\/)\d+(?=\/orchard)/g };
+
+const refusal = (act: () => unknown) => normalize(thrownBy(act), CASE_FOLDER);
 
 interface Given {
   readonly lines?: string;
@@ -37,8 +39,7 @@ function swarm({ lines = '', key = 'key: { file: ./swarm.key }', robots, master 
     `swarm: orchard # the one behind the house\nzone: main\n${key}\n${lines || 'radio: { mqtt: "mqtt://hub" }'}\n` +
       `robots:\n${members}\npads:\n  - { id: p1, board: virtual, guard: controller }\n  - { id: p2, board: virtual, guard: robots }\n`,
   );
-  writeNewSecret(join(folder, 'swarm.key'), newKeyText());
-  if (master) writeNewSecret(join(folder, 'swarm.master'), newMasterText());
+  writeKeys(folder, { master });
   for (const id of ['r1', 'r2', 'monitor'])
     writeFileSync(join(folder, 'broker', `${id}.password`), `of ${id}\n`, { mode: 0o600 });
   writeFileSync(join(folder, 'broker', 'ca.crt'), 'an authority\n');
@@ -238,12 +239,7 @@ describe('warnings and refusals', () => {
     ],
     ['no key', 'r1', { key: 'key: { file: ./other.key }' }],
   ])('%s', (_what, id, given) => {
-    expect(
-      normalize(
-        thrownBy(() => swarm(given).of(id)),
-        CASE_FOLDER,
-      ),
-    ).toMatchSnapshot();
+    expect(refusal(() => swarm(given).of(id))).toMatchSnapshot();
   });
 
   test('a revoked member is refused', () => {
@@ -253,12 +249,7 @@ describe('warnings and refusals', () => {
     const ring = { ...file.ring, keys: [{ ...file.ring.keys[0]!, revoked: [1] }] };
     const own = formatKeyFile({ ...file, member: null, kek: null, ring });
     writeFileSync(join(folder, 'swarm.key'), `${own}\n`);
-    expect(
-      normalize(
-        thrownBy(() => of('r2')),
-        CASE_FOLDER,
-      ),
-    ).toMatchInlineSnapshot(
+    expect(refusal(() => of('r2'))).toMatchInlineSnapshot(
       `"ConfigError: <scratch>/<case>/orchard/swarm.key: r2 was revoked; if the robot was replaced or recovered, run roost join r2 --readmit --out - and flash again; otherwise delete its line"`,
     );
     expect(of('r1').role).toBe('robot');
@@ -299,12 +290,7 @@ describe('identical robots', () => {
   });
 
   test('cannot be flashed by the name of a slot', () => {
-    expect(
-      normalize(
-        thrownBy(() => alike().of('robot-1')),
-        CASE_FOLDER,
-      ),
-    ).toMatchInlineSnapshot(
+    expect(refusal(() => alike().of('robot-1'))).toMatchInlineSnapshot(
       `"ConfigError: <scratch>/<case>/orchard/swarm.yaml: cannot flash a board as robot-1, because identical robots choose their slots at run time; flash every robot with the ID robot"`,
     );
   });

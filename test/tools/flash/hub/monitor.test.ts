@@ -1,16 +1,17 @@
 /** The links that `roost flash` prints, from the files of a board that is a folder. */
 
 import { X509Certificate } from 'node:crypto';
-import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { mkdtempSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { parseTokens } from '../../../../monitor/web/tokens.ts';
 import { newAuthority } from '../../../../tools/broker/mosquitto/broker-certificates.ts';
 import { bridgeStatus, monitorPage, pageText } from '../../../../tools/flash/hub/monitor.ts';
 import { BRIDGE_FILE } from '../../../../tools/hub/bridge/plan.ts';
 import { FakeMonitor, startTestWeb } from '../../../monitor/web/stage.ts';
+import { folderShell } from '../../../support/board-shell.ts';
+import { writeTree } from '../../../support/file-tree.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
-import { folderShell } from '../folder-shell.ts';
 
 const scratch = scratchFolder();
 const [ETC, STATE] = ['opt/roost/current/etc', 'var/lib/roost'];
@@ -21,16 +22,12 @@ const [OWN, OWNERS] = ['own', 'owners'].map((name) => newAuthority(name, 0).cert
 const TOKENS = 'wall token-of-the-wall-display read-only\nanna token-of-the-owner\n';
 
 function board(options: string, files: Record<string, string> = {}) {
-  const root = mkdtempSync(join(scratch, 'board-'));
-  for (const [path, text] of Object.entries({
+  const root = writeTree(mkdtempSync(join(scratch, 'board-')), {
     [`${ETC}/member.env`]: `ROOST_MONITOR_OPTIONS=${options}\n`,
     [`${STATE}/monitor-tls.crt`]: OWN,
     [`${STATE}/site.crt`]: OWNERS,
     ...files,
-  })) {
-    mkdirSync(dirname(join(root, path)), { recursive: true });
-    writeFileSync(join(root, path), text);
-  }
+  });
   return folderShell(root);
 }
 

@@ -4,6 +4,7 @@ import { parseFacts } from '../../../../tools/flash/board/facts.ts';
 import { foreseeQuestions } from '../../../../tools/flash/run/plan.ts';
 import { planForBoards } from '../../../../tools/members/plan.ts';
 import { selectedZone } from '../../../../tools/swarm-file/swarm-file.ts';
+import { swarmText } from '../../../support/owner-folder.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 
 const file = { config: `${scratchFolder()}/swarm.yaml`, set: [] };
@@ -19,13 +20,9 @@ function conditions({
   hasKeptState = false,
 }) {
   const textOf = (ids: string) =>
-    JSON.stringify({
-      swarm: 'farm',
-      zone: 'main',
-      key: { file: './swarm.key' },
-      radio: { mqtt: 'mqtt://127.0.0.1' },
-      robots: words(ids).map((id) => ({ id, board: 'virtual' })),
-      pads: [{ id: 'p1', board: 'virtual', guard: guard || 'controller' }],
+    swarmText({
+      robots: JSON.stringify(words(ids).map((id) => ({ id, board: 'virtual' }))),
+      pads: `[{ id: p1, board: virtual, guard: ${guard || 'controller'} }]`,
     });
   const text = textOf(after);
   const zone = selectedZone({ ...file, text });

@@ -6,21 +6,17 @@ import { parseFacts } from '../../../../tools/flash/board/facts.ts';
 import type { HubSurvey } from '../../../../tools/flash/run/hub-survey.ts';
 import { planFlash, type Survey, type ZoneSurvey } from '../../../../tools/flash/run/plan.ts';
 import { selectedZone } from '../../../../tools/swarm-file/swarm-file.ts';
+import { swarmText } from '../../../support/owner-folder.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 
 type Board = ZoneSurvey['boards'][number];
 
-const link = { mqtt: 'mqtts://127.0.0.1:8883' };
-const text = JSON.stringify({
-  swarm: 'farm',
-  zone: 'main',
+const link = '{ mqtt: "mqtts://127.0.0.1:8883" }';
+const text = swarmText({
   hub: 'p1',
-  key: { file: './swarm.key' },
   radio: link,
   telemetry: link,
-  broker: HUB_CREDENTIALS,
-  robots: [{ ids: 'r1..2', board: 'virtual' }],
-  pads: [{ id: 'p1', board: 'virtual' }],
+  broker: JSON.stringify(HUB_CREDENTIALS),
 });
 const config = selectedZone({ config: `${scratchFolder()}/swarm.yaml`, set: [], text });
 const ALL = { config: 'swarm.yaml', all: true };

@@ -10,7 +10,7 @@ import type { BoardShell, RunOptions } from '../../../../tools/shell/board-shell
 import { FlashError } from '../../../../tools/shell/flash-error.ts';
 import { flashingOrder } from '../../../../tools/swarm-file/swarm-file.ts';
 
-const WELL = { pid: '7', radio: 'joined', store: 'ok', body: 'ok' };
+const WELL: Record<string, string> = { pid: '7', radio: 'joined', store: 'ok', body: 'ok' };
 
 interface Given {
   readonly ids?: readonly string[];
@@ -163,69 +163,57 @@ describe('the rollout stops', () => {
     expect(error.details).toEqual({ done: ['r1'], notDone: ['r2', 'p1'] });
   });
 
-  test('if the flashed member reaches no peer', async () => {
+  test.each([
+    [
+      'the flashed member reaches no peer',
+      'r1',
+      { ...WELL, radio: 'up' },
+      'r1 is running the new release, but cannot reach any other member',
+    ],
+    [
+      "another member's health has worsened",
+      'p1',
+      { ...WELL, body: 'lost' },
+      'after r1 was updated, p1 became unhealthy (radio joined, storage OK, hardware or program not responding)',
+    ],
+    [
+      'another member has exited',
+      'r2',
+      {},
+      'after r1 was updated, r2 became unhealthy (not running)',
+    ],
+  ])('if %s', async (_, member, after, what) => {
     const error = await refusal({
-      health: (id, flashed) =>
-        id === 'r1' && flashed.includes('r1') ? { ...WELL, radio: 'up' } : WELL,
+      health: (id, flashed) => (id === member && flashed.includes('r1') ? after : WELL),
     });
-    expect(error.message).toMatchInlineSnapshot(`
-      "pi@r1: r1 is running the new release, but cannot reach any other member; check the swarm with roost top, and roll back r1 if the update is the cause: roost flash r1 --rollback --ssh pi@r1
+    expect(error.message.replace(what, 'WHAT')).toMatchInlineSnapshot(`
+      "pi@r1: WHAT; check the swarm with roost top, and roll back r1 if the update is the cause: roost flash r1 --rollback --ssh pi@r1
       Completed: r1. Remaining: r2, p1. Run the same command again to continue; it skips boards that are up to date."
     `);
     expect(error.details).toMatchObject({ done: ['r1'] });
   });
-
-  test("if another member's health has worsened", async () => {
-    const error = await refusal({
-      health: (id, flashed) =>
-        id === 'p1' && flashed.includes('r1') ? { ...WELL, body: 'lost' } : WELL,
-    });
-    expect(error.message).toMatchInlineSnapshot(`
-      "pi@r1: after r1 was updated, p1 became unhealthy (radio joined, storage OK, hardware or program not responding); check the swarm with roost top, and roll back r1 if the update is the cause: roost flash r1 --rollback --ssh pi@r1
-      Completed: r1. Remaining: r2, p1. Run the same command again to continue; it skips boards that are up to date."
-    `);
-  });
-
-  test('if another member has exited', async () => {
-    const error = await refusal({
-      health: (id, flashed): Record<string, string> =>
-        id === 'r2' && flashed.includes('r1') ? {} : WELL,
-    });
-    expect(error.message).toMatchInlineSnapshot(`
-      "pi@r1: after r1 was updated, r2 became unhealthy (not running); check the swarm with roost top, and roll back r1 if the update is the cause: roost flash r1 --rollback --ssh pi@r1
-      Completed: r1. Remaining: r2, p1. Run the same command again to continue; it skips boards that are up to date."
-    `);
-  });
 });
 
-describe('the rollout continues', () => {
-  test('if a member was already unhealthy', async () => {
-    const { request } = stage({
-      health: (id) => (id === 'p1' ? { ...WELL, body: 'lost' } : WELL),
-    });
-    expect(await flashAll(request)).toHaveLength(3);
-  });
+const ALONE = { ...WELL, radio: 'up' };
 
-  test('on bare boards, where the first has no peer', async () => {
-    const health = (id: string, flashed: readonly string[]): Record<string, string> =>
-      !flashed.includes(id) ? {} : { ...WELL, radio: flashed.length === 1 ? 'up' : 'joined' };
-    expect(await flashAll(stage({ health }).request)).toHaveLength(3);
-  });
-
-  test('with a new wire version, although the first members reach no peer', async () => {
-    const health = (_id: string, flashed: readonly string[]) =>
-      flashed.length > 0 ? { ...WELL, radio: 'up' } : WELL;
-    const { request } = stage({ health, flash: () => ({ isOtherWire: true }) });
-    expect(await flashAll(request)).toHaveLength(3);
-  });
-
-  test('past unchanged boards, without checking the others', async () => {
-    const { request } = stage({
-      flash: () => ({ verdict: 'unchanged' }),
-      health: (_id, flashed): Record<string, string> => (flashed.length > 0 ? {} : WELL),
-    });
-    expect(await flashAll(request)).toHaveLength(3);
-  });
+test.each<[string, NonNullable<Given['health']>, Partial<FlashReport>?]>([
+  ['if a member was already unhealthy', (id) => (id === 'p1' ? { ...WELL, body: 'lost' } : WELL)],
+  [
+    'on bare boards, where the first has no peer',
+    (id, flashed) => (!flashed.includes(id) ? {} : flashed.length === 1 ? ALONE : WELL),
+  ],
+  [
+    'with a new wire version, although the first members reach no peer',
+    (_, flashed) => (flashed.length > 0 ? ALONE : WELL),
+    { isOtherWire: true },
+  ],
+  [
+    'past unchanged boards, without checking the others',
+    (_, flashed) => (flashed.length > 0 ? {} : WELL),
+    { verdict: 'unchanged' },
+  ],
+])('the rollout continues %s', async (_, health, report = {}) => {
+  expect(await flashAll(stage({ health, flash: () => report }).request)).toHaveLength(3);
 });
 
 describe('with a new link or key', () => {

@@ -4,10 +4,11 @@
  */
 
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { mkdtempSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { firstBootScript } from '../../../../tools/flash/sd/first-boot.ts';
+import { writeTree } from '../../../support/file-tree.ts';
 import { normalize } from '../../../support/messages.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 import { fakeRequest } from './fake-card.ts';
@@ -24,18 +25,13 @@ const guardFailing = (command: string) =>
 
 /** Runs one phase of the script with these files, and returns the lines that it reports. */
 function report(phase: 'arm' | 'run', changed: Readonly<Record<string, string>>, dpkg = ':') {
-  const root = mkdtempSync(join(scratch, 'root-'));
-  const files = {
+  const root = writeTree(mkdtempSync(join(scratch, 'root-')), {
     script: firstBootScript({ ...request, settings: { ...request.settings, wifi: null } }),
     [PACKAGE]: content,
     [GUARD]: guardFailing('none'),
     [`${STATE}/etc.tar`]: request.etcTar,
     ...changed,
-  };
-  for (const [path, data] of Object.entries(files)) {
-    mkdirSync(dirname(join(root, path)), { recursive: true });
-    writeFileSync(join(root, path), data, { mode: 0o755 });
-  }
+  });
   const fakes = `sync() { :; }; date() { :; }; systemctl() { :; }; dpkg() { ${dpkg}; }`;
   const { stdout } = spawnSync('sh', ['-c', `${fakes}; . "$0"`, join(root, 'script'), phase], {
     env: { PATH: process.env.PATH, ROOST_ROOT: root },

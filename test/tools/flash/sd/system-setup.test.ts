@@ -1,21 +1,21 @@
 import { execFileSync } from 'node:child_process';
 import {
   existsSync,
-  mkdirSync,
   mkdtempSync,
   readFileSync,
   readlinkSync,
   symlinkSync,
   writeFileSync,
 } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { etcFilesOf } from '../../../../tools/flash/etc/etc-files.ts';
 import { readCard } from '../../../../tools/flash/sd/card.ts';
 import { planCard } from '../../../../tools/flash/sd/plan.ts';
 import { systemScript } from '../../../../tools/flash/sd/system-setup.ts';
-import type { BoardShell } from '../../../../tools/shell/board-shell.ts';
 import { type SystemNeeds, warnOfSystem } from '../../../../tools/shell/system-needs.ts';
+import { folderShell } from '../../../support/board-shell.ts';
+import { writeTree } from '../../../support/file-tree.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 import { fakeCard, fakeRequest } from './fake-card.ts';
 
@@ -23,14 +23,8 @@ const scratch = scratchFolder();
 const { needs: NOTHING, settings } = fakeRequest();
 const ALL: SystemNeeds = { i2c: true, spi: true, sensor: 'ina219', uart: '/dev/serial0' };
 
-function folderWith(files: Record<string, string | Buffer>): string {
-  const root = mkdtempSync(join(scratch, 'root-'));
-  for (const [path, text] of Object.entries(files)) {
-    mkdirSync(dirname(join(root, path)), { recursive: true });
-    writeFileSync(join(root, path), text, { mode: 0o600 });
-  }
-  return root;
-}
+const folderWith = (files: Record<string, string | Buffer>) =>
+  writeTree(mkdtempSync(join(scratch, 'root-')), files);
 
 function planned(folder: string, needs: SystemNeeds, path: string): string | undefined {
   const request = fakeRequest({ needs, settings: { ...settings, wifi: null } });
@@ -121,16 +115,7 @@ async function warnings(needs: SystemNeeds, files: Record<string, string>): Prom
     ...files,
   });
   symlinkSync('ttyS0', join(root, 'dev/serial0'));
-  const env = { PATH: process.env.PATH, ROOST_ROOT: root };
-  const shell: BoardShell = {
-    shown: 'r1',
-    manualCommand: (command) => command,
-    async run(script, { args = [] } = {}) {
-      const stdout = execFileSync('sh', ['-c', script, 'roost', ...args], { env }).toString();
-      return { code: 0, stdout, stderr: '', isCut: false };
-    },
-    close: async () => {},
-  };
+  const shell = { ...folderShell(root), shown: 'r1' };
   const said: string[] = [];
   await warnOfSystem({ shell, warn: (line) => said.push(line) }, needs);
   return said;

@@ -3,17 +3,14 @@
 import {
   appendFileSync,
   existsSync,
-  mkdirSync,
-  readdirSync,
   readFileSync,
   rmSync,
   truncateSync,
   writeFileSync,
 } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import {
   PACKAGE_KINDS,
   packageBytes,
@@ -23,30 +20,17 @@ import { readRelease } from '../../../../../tools/release/read-release.ts';
 import { type ReleaseTree, readTree } from '../../../../../tools/release/tree.ts';
 import { makeRelease } from '../../../../support/fake-release.ts';
 import { scratchFolder } from '../../../../support/scratch.ts';
+import { refusal, watchUnpacking } from '../../../../tools/release/unpacking.ts';
 
 const scratch = scratchFolder();
-// A separate temporary directory shows what is left behind.
-const unpackedTo = join(scratch, 'tmp');
-mkdirSync(unpackedTo);
-beforeAll(() => void vi.stubEnv('TMPDIR', unpackedTo));
-afterAll(() => void vi.unstubAllEnvs());
+const unpacked = watchUnpacking(scratch);
 const folder = join(scratch, 'release');
 let tree: ReleaseTree;
 
-const unpacked = () => readdirSync(tmpdir()).filter((name) => name.startsWith('roost-release-'));
 async function packed(kind: 'deb' | 'tar.gz'): Promise<string> {
   const file = join(scratch, packageName(tree, kind));
   writeFileSync(file, await packageBytes(tree, kind));
   return file;
-}
-async function refusal(path: string): Promise<string> {
-  try {
-    await using _release = await readRelease(path);
-    return 'was taken';
-  } catch (error) {
-    const { name, message } = error as Error;
-    return `${name}: ${message}`;
-  }
 }
 
 beforeEach(async () => {
