@@ -12,7 +12,7 @@ process.env.NODE_COMPILE_CACHE ??= join(import.meta.dirname, 'node_modules/.cach
  * slows simulations by a third. Tests can replace exports only in the other folders.
  */
 const NATIVE = new RegExp(
-  `^${import.meta.dirname.replace(/\W/g, '\\$&')}/(src|sim|firmware|hardware|monitor(?!/page|/viewer)|tools)/`,
+  `^${import.meta.dirname.replace(/\W/g, '\\$&')}/(src|sim(?!/tour)|firmware|hardware|monitor(?!/page|/viewer))/`,
 );
 
 export default defineConfig({
