@@ -13,7 +13,7 @@ export const ENTRY_POINTS: Readonly<Record<string, readonly string[]>> = {
     'link/{board-link,connection,dead-man-frames,firmata-link,frames,grants,guard,identity,io,open,outputs,pins,serial-stream}',
     'pad/devices',
     'plug/{board,plug-pad}',
-    'program/{dock-state-tracker,link,messages,node-runtime,own-robot,program,program-pad,program-robot,read-report,reported,socket-path}',
+    'program/{dock-state-tracker,function-program,link,messages,node-runtime,own-robot,program,program-pad,program-robot,read-report,report-keys,report-text,reported,socket-path}',
     'robot/{devices,motion}',
     'ros2/{battery-reader,board,dock-search,docking-interfaces,example-poses,nav2,ros2-body,rosbridge,servers,web-socket}',
     'serial/{all-sent,matching-port,open-port,port-errors,port-holder,write-at-once}',
@@ -34,7 +34,7 @@ export const ENTRY_POINTS: Readonly<Record<string, readonly string[]>> = {
   sim: ['**/index', 'tour/names'],
   tools: [
     '*/options',
-    'cli/{arguments,disable-optimizers,errors,help,manual,shell,windows}',
+    'cli/{arguments,disable-optimizers,errors,help,say,windows}',
     'release/build/{assets,bundle,checkout,kinds,layout,licenses,native,page,parts,prebuilt}',
     'robot/{action,runner}',
     'up/{broker,running-trial}',

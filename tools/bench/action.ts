@@ -16,7 +16,7 @@ import {
   shownPath,
   type WiredBoardConfig,
 } from '../../firmware/config/index.ts';
-import { ConfigError, commandFor, StoreError } from '../../firmware/index.ts';
+import { ConfigError, commandFor, onFile, StoreError } from '../../firmware/index.ts';
 import type { MemberEnd } from '../../firmware/member/index.ts';
 import { acquireIdentity, IdentityTaken } from '../../firmware/store/index.ts';
 import { errorMessage } from '../../src/common/format.ts';
@@ -24,10 +24,10 @@ import { isRobot } from '../../src/protocol/index.ts';
 import { EXIT, type ExitCode, ExitError, usageError } from '../cli/errors.ts';
 import { FACT_OPTIONS, type PhysicalFacts } from '../cli/questions.ts';
 import { say } from '../cli/say.ts';
-import { onFile } from '../cli/shell.ts';
 import { knownAddress } from '../shell/ssh/known-address.ts';
 import { BoardAway } from './boards/board-session.ts';
 import { Lifetime } from './lifetime.ts';
+import { benchWired } from './modes.ts';
 import { LocalOperator } from './operator.ts';
 import { isCommandName, parseBench, type Role } from './parse.ts';
 import { benchProgram, type CheckResult } from './program.ts';
@@ -40,7 +40,6 @@ import { adoptService, type BoardService, becomeServiceUser, pauseService } from
 import { isFlashed, joinObstacle, loadMembership, ownId } from './turn/membership.ts';
 import { SwarmTurns } from './turn/swarm-turns.ts';
 import { confirmWithoutTurn, NO_TURNS, TurnCanceled } from './turn/turns.ts';
-import { benchWired } from './wired.ts';
 
 /** The test that the arguments ask for. */
 interface Mode {

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { shownPath } from '../../firmware/config/index.ts';
 import { formatBytes, plural } from '../../src/common/format.ts';
 import { EXIT, ExitError } from '../cli/errors.ts';
-import { ARCHITECTURES, type Architecture } from '../flash/command.ts';
+import { printJson, say } from '../cli/say.ts';
 import { buildRelease, packageFile } from '../release/build/build-release.ts';
 import {
   type ContentGroup,
@@ -14,9 +14,8 @@ import {
   contentGroups,
   contentsText,
 } from '../release/build/contents.ts';
-import { SBOM_FILE } from '../release/build/layout.ts';
+import { ARCHITECTURES, type Architecture, SBOM_FILE } from '../release/build/layout.ts';
 import { PACKAGE_KINDS } from '../release/build/packages.ts';
-import { FlashError } from '../shell/flash-error.ts';
 
 interface BuildCommand {
   /** Defaults to all architectures. */
@@ -49,7 +48,7 @@ export async function run({ arch, out, json }: BuildCommand): Promise<void> {
     releases.push(release);
     if (!json) process.stdout.write(releaseText(release));
   }
-  if (json) process.stdout.write(`${JSON.stringify({ schemaVersion: 1, releases })}\n`);
+  if (json) printJson({ schemaVersion: 1, releases });
 }
 
 function makeFolder(out: string): void {
@@ -66,15 +65,11 @@ function makeFolder(out: string): void {
 }
 
 async function buildOne(arch: Architecture, out: string): Promise<BuiltRelease> {
-  const tree = await buildRelease({ arch, log }).catch((error: unknown) => {
-    if (error instanceof FlashError)
-      throw new ExitError(error.message, EXIT.unreachable, { cause: error });
-    throw error;
-  });
+  const tree = await buildRelease({ arch, log: say });
   const { version } = tree.manifest;
   const contents = await contentFiles(tree);
   const files: WrittenFile[] = [];
-  log(`packaging ${tree.id} for ${arch}`);
+  say(`packaging ${tree.id} for ${arch}`);
   for (const kind of PACKAGE_KINDS) {
     const file = await packageFile(tree, kind);
     files.push(write(out, file.slice(file.lastIndexOf('/') + 1), readFileSync(file)));
@@ -117,10 +112,6 @@ function write(out: string, name: string, bytes: Buffer): WrittenFile {
     bytes: bytes.length,
     sha256: createHash('sha256').update(bytes).digest('hex'),
   };
-}
-
-function log(line: string): void {
-  process.stderr.write(`roost: ${line}\n`);
 }
 
 /** Labels for the text output. The groups' own names are part of the JSON output. */

@@ -5,7 +5,6 @@
 
 import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import type { SwarmConfig } from '../../firmware/config/index.ts';
 import {
   ADMINISTRATOR_ID,
   boardOf,
@@ -19,30 +18,30 @@ import {
   readBytes,
   requireKeyFile,
   resolveMemberId,
+  type SwarmConfig,
   secretText,
   shownPath,
   sshAddressOf,
-  writeNewSecret,
 } from '../../firmware/config/index.ts';
-import { commandFor, swarmCommand } from '../../firmware/index.ts';
+import { commandFor, quoted, swarmCommand } from '../../firmware/index.ts';
 import { checkScope } from '../../firmware/member/index.ts';
 import { replaceFile } from '../../firmware/store/index.ts';
 import { newestKey } from '../../src/wire/keyring.ts';
 import { EXIT, ExitError, usageError } from '../cli/errors.ts';
-import { say } from '../cli/say.ts';
-import { quoted } from '../cli/shell.ts';
+import { say, warn } from '../cli/say.ts';
 import {
   type Administrator,
   memberFile,
   openAdministrator,
+  requirePerMemberKeys,
   stillRevoked,
+  withKeyFileLock,
   withReadmitted,
 } from '../keys/administrator.ts';
 import { masterPathBeside } from '../keys/master.ts';
-import { requirePerMemberKeys } from '../keys/shared-key.ts';
+import { writeNew } from '../keys/secret-files.ts';
 import { DEFAULT_PATH, parseSshTarget, type SshTarget, writeBySsh } from '../keys/ssh.ts';
 import { loadRunningSwarm } from '../members/ask-swarm.ts';
-import { withKeyFileLock } from '../rotate/change-lock.ts';
 
 interface JoinOptions {
   readonly id?: string | undefined;
@@ -94,8 +93,8 @@ function targetOf(
   { ssh, out, qr }: JoinOptions,
 ): SshTarget | null {
   if (ssh !== undefined && /^[^:]+:\d+$/.test(ssh))
-    say(
-      `warning: the number in --ssh is a file name; for a port, put ${ssh} in the ssh setting of ${id}, and omit --ssh`,
+    warn(
+      `the number in --ssh is a file name; for a port, put ${ssh} in the ssh setting of ${id}, and omit --ssh`,
     );
   if (ssh !== undefined) return parseSshTarget(ssh.replaceAll('%id', id));
   const host = out !== undefined || qr ? null : sshAddressOf(config, id);
@@ -170,20 +169,8 @@ function nextStep(path: string): string {
 }
 
 async function writeSecret(path: string, text: string, force: boolean): Promise<void> {
-  if (force) {
-    await replaceFile(dirname(path), basename(path), Buffer.from(text));
-    return;
-  }
-  try {
-    writeNewSecret(path, text);
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
-    throw new ExitError(
-      `${shownPath(path)} already exists; specify another file, or use --force to overwrite it`,
-      EXIT.usage,
-      { cause: error },
-    );
-  }
+  if (force) await replaceFile(dirname(path), basename(path), Buffer.from(text));
+  else writeNew(path, text, 'use --force to overwrite it', shownPath(path));
 }
 
 async function send(
@@ -198,7 +185,7 @@ async function send(
   });
   switch (result.end) {
     case 'written':
-      process.stderr.write(`roost: wrote ${there}, mode 0600\n`);
+      say(`wrote ${there}, mode 0600`);
       return;
     case 'exists':
       throw usageError(
@@ -264,8 +251,8 @@ async function accept(config: SwarmConfig, options: JoinOptions): Promise<void> 
   const path = keyPath(config.key.file, file.member);
   refuseOverSwarmKey(path, config.key.file);
   await writeSecret(path, `${text}\n`, options.force ?? false);
-  process.stderr.write(
-    `roost: saved the key of ${file.member} to ${shownPath(path)}; if ${file.member} is running, restart it\n`,
+  say(
+    `saved the key of ${file.member} to ${shownPath(path)}; if ${file.member} is running, restart it`,
   );
 }
 

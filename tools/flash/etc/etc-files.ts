@@ -35,8 +35,7 @@ import {
 } from '../../../firmware/radio/index.ts';
 import { withoutLiveSettings } from '../../../firmware/update/index.ts';
 import { hasController, isRobot, type MemberIndex, memberId } from '../../../src/protocol/index.ts';
-import { usesHub } from '../../broker/hub-settings.ts';
-import { brokerUrlsOf } from '../../broker/urls.ts';
+import { brokerUrlsOf, usesHub } from '../../broker/hub-settings.ts';
 import { bridgeFiles } from '../../hub/bridge/plan.ts';
 import { boardLockText } from '../../members/plan.ts';
 import { type MemberHost, mdnsHostname } from '../../shell/host-names.ts';
@@ -48,8 +47,7 @@ import type { SecretSources } from '../program/private-files.ts';
 import { NO_PROGRAM, type Program, programOf } from '../program/program-files.ts';
 import { accessFiles, assertDeployable } from './access.ts';
 import { type Change, newText } from './board-paths.ts';
-import { boardKey } from './member-key.ts';
-import { type NamedFiles, type NamedFilesRequest, namedFiles } from './named-files.ts';
+import { boardKey, type NamedFiles, type NamedFilesRequest, namedFiles } from './named-files.ts';
 
 export const MEMBER_ENV = 'member.env';
 /** Absent from `member.env` if a release that keeps no record (base/record.ts) flashed the board. */

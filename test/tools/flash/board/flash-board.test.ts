@@ -5,11 +5,12 @@ import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { expect, test } from 'vitest';
 import { rollBack } from '../../../../tools/flash/board/installed-board.ts';
-import type { FlashCommand } from '../../../../tools/flash/command.ts';
+import type { FlashOptions } from '../../../../tools/flash/context.ts';
 import { boardStatus } from '../../../../tools/flash/status.ts';
 import { readRelease } from '../../../../tools/release/read-release.ts';
-import type { BoardShell, CommandResult } from '../../../../tools/shell/board-shell.ts';
+import type { CommandResult } from '../../../../tools/shell/board-shell.ts';
 import { FlashError } from '../../../../tools/shell/flash-error.ts';
+import { fakeShell } from '../../../support/board-shell.ts';
 import { makeRelease } from '../../../support/fake-release.ts';
 import { flashOverShell } from '../../../support/folder-flash.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
@@ -35,22 +36,16 @@ function boardWith(facts: string, given: Answers = {}) {
     ...given,
   };
   const commands: string[] = [];
-  const shell: BoardShell = {
-    shown: 'pi@r1',
-    manualCommand: (command) => command,
-    async run(script, { args = [], input, onLine } = {}) {
-      if (script.includes('flock')) onLine?.('held');
-      // An unread archive would still open its files after the test has removed them.
-      if (input instanceof Readable) await input.toArray();
-      commands.push(args.join(' '));
-      // The only script without arguments whose output matters asks whether a guard is installed.
-      const answer = args.length === 0 ? 'yes' : (answers[args[0]!] ?? '');
-      if (answer instanceof FlashError) throw answer;
-      const result = typeof answer === 'string' ? { stdout: answer } : answer;
-      return { code: 0, stdout: '', stderr: '', isCut: false, ...result };
-    },
-    close: async () => {},
-  };
+  const shell = fakeShell(async (script, { args = [], input, onLine }) => {
+    if (script.includes('flock')) onLine?.('held');
+    // An unread archive would still open its files after the test has removed them.
+    if (input instanceof Readable) await input.toArray();
+    commands.push(args.join(' '));
+    // The only script without arguments whose output matters asks whether a guard is installed.
+    const answer = args.length === 0 ? 'yes' : (answers[args[0]!] ?? '');
+    if (answer instanceof FlashError) throw answer;
+    return typeof answer === 'string' ? { stdout: answer } : answer;
+  });
   return { shell, commands };
 }
 
@@ -152,11 +147,11 @@ test('a package with a modified file is refused', async () => {
 
 test('the status shows both deployments and the reason of a manual rollback', async () => {
   const { shell, commands } = boardWith(RUNNING);
-  await rollBack({ shell, guard: new Map(), id: 'r1', waitMs: 1000, log: () => {} });
+  await rollBack({ shell, id: 'r1', waitMs: 1000, log: () => {} });
   const result = commands
     .find((line) => line.startsWith('rollback'))!
     .replace('rollback', 'rolled-back 2');
-  const command = { config, set: [] } as unknown as FlashCommand;
+  const command = { config, set: [] } as unknown as FlashOptions;
   const { text } = await boardStatus(boardWith(RUNNING, { result }).shell, command, 'r1');
   expect(text).toMatchInlineSnapshot(`
     "member      robot r1
