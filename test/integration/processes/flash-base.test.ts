@@ -1,7 +1,6 @@
 /** Several folders flash the same boards. The command and the guard are real, and ssh is a script. */
 
 import { execFile } from 'node:child_process';
-import { createHash } from 'node:crypto';
 import {
   cpSync,
   existsSync,
@@ -208,33 +207,11 @@ test('a folder without a usable record is not asked if it has the same content',
   );
 });
 
-test('after 0.4.0, an edit is deployed without a question, and an old copy is recognized', async () => {
+test('a board without a record gets an edit without a question, and is protected from then on', async () => {
   await flashQuietly('anna', 'r1');
   edit(etc('r1', 'member.env'), 'ROOST_TRACKED=yes\n', '');
   rmSync(at('anna/swarm.deployed'));
-  const older = SWARM.replace('30', '25');
-  const files = [older, SWARM].map((text) =>
-    createHash('sha256').update(text).digest('hex').slice(0, 12),
-  );
-  const members = [
-    { id: 'r1', kind: 'robot', rank: 1 },
-    { id: 'r2', kind: 'robot', rank: 2 },
-    { id: 'p1', kind: 'pad', guard: 'robots' },
-  ];
-  const lock = { format: 'roost-members 1', zones: { 'farm/main': { members, files } } };
-  const installed = read(etc('r1', 'members.lock'));
-  writeFileSync(at(etc('r1', 'members.lock')), JSON.stringify(lock));
   copy('anna', 'ben');
-  mkdirSync(at('backup'));
-  for (const name of ['swarm.key', 'drive.sh']) copy(`anna/${name}`, `backup/${name}`);
-  writeFileSync(at('backup/swarm.yaml'), older);
-  expect(await decline('backup', 'r1')).toContain('requestBelow: 25');
-  edit('backup/swarm.yaml', '25', '26');
-  const zones = { 'farm/main': { members, files: files.slice(0, 1) } };
-  writeFileSync(at('backup/members.lock'), JSON.stringify({ ...lock, zones }));
-  expect(await decline('backup', 'r1')).toContain('requestBelow: 26');
-
-  writeFileSync(at(etc('r1', 'members.lock')), installed);
   edit('anna/drive.sh', '1', '2');
   await flashQuietly('anna', 'r1');
   expect(await decline('ben', 'r1')).toContain('SPEED=2');

@@ -132,21 +132,30 @@ const OLD = '0.7.0 controller';
 const UPDATED = '0.8.0 controller';
 const ADOPTED = '0.8.0 hub';
 
+/** Waits until r1 is charging, which it then keeps doing. */
+async function awaitCharge(): Promise<void> {
+  const last = () => lines().findLast(({ from, phase }) => from === 'r1' && phase !== undefined);
+  await until('r1 is charging', () => last()?.phase === 'charging', WAIT_MS);
+  dockedAtMs = last()!.mono;
+}
+
 test('r1 docks under release 0.7.0, and an earlier one is refused', async () => {
   writeSwarm('controller');
   writeFileSync(at('r1.hold'), '');
   await flash(0, '--all', '--image', 'old');
-  const docking = () => lines().find(({ from, phase }) => from === 'r1' && phase === 'charging');
-  await until('r1 is charging', () => docking() !== undefined, WAIT_MS);
-  dockedAtMs = docking()!.mono;
+  await awaitCharge();
   expect((await flash(3, '--all', '--image', 'too-old')).stderr).toContain('0.7.0');
   expect(deployed()).toEqual([OLD, OLD, OLD]);
 });
 
 test('each board is updated, rolled back and updated again while r1 charges', async () => {
   await flash(0, '--all', '--image', 'new');
-  for (const id of MEMBERS) await flash(0, id, '--rollback');
+  for (const id of ['p1', 'r2']) await flash(0, id, '--rollback');
+  expectUndisturbedCharge();
+  // A robot leaves its pad for its own rollback.
+  await flash(0, 'r1', '--rollback');
   expect(deployed()).toEqual([OLD, OLD, OLD]);
+  await awaitCharge();
   await flash(0, '--all', '--image', 'new');
   expect(deployed()).toEqual([UPDATED, UPDATED, UPDATED]);
   expectUndisturbedCharge();

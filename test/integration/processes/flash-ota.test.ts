@@ -34,6 +34,7 @@ import {
   withheldProgramText,
 } from '../../../tools/flash/ota/send-update.ts';
 import { orderOf, Sender } from '../../../tools/flash/ota/sender.ts';
+import { programList } from '../../../tools/flash/program/program-files.ts';
 import { readRelease } from '../../../tools/flash/release/read-release.ts';
 import { ROOST } from '../../bin/run-roost.ts';
 import {
@@ -490,12 +491,19 @@ while read -r order; do echo '{"place":"away","battery":90}'; done
       ),
     );
     writeFileSync(join(laptop, 'drive.sh'), DRIVE.replace('VERSION-1', 'VERSION-2'));
-    const etc = flashedEtc({ 'drive.sh': DRIVE });
+    const drive = {
+      path: 'drive.sh',
+      content: Buffer.from(DRIVE),
+      isExecutable: false,
+      isSecret: false,
+    };
+    const etc = flashedEtc({ 'drive.sh': DRIVE, 'program.list': `${programList([drive])}` });
     expect(board.flash(release(`${NEWER}.7.10`, 'well'), { etc, wait: '40' })).toMatch(/^good/);
     expect(running()).toBe('VERSION-1');
     next = release(`${NEWER}.8.0`, 'well');
     const before = seenOf('order').length;
-    const { code, said, document } = await ended(flash(next));
+    // This folder has no record of the program that the test has put on the board.
+    const { code, said, document } = await ended(flash(next, '--yes'));
     expect(code, said).toBe(0);
     expect(document).toMatchObject({ verdict: 'good', release: next.id });
     expect(document).not.toHaveProperty('outdated');

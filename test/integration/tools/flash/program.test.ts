@@ -127,9 +127,8 @@ esac
 
 test('the guard accepts only a complete program that replaces no configuration', async () => {
   await swarmWith('virtual')();
-  writeFileSync(onBoard('swarm.yaml'), 'a: { file: "./boards/%id.yaml" }\n', { flag: 'a' });
   mkdirSync(onBoard('boards'));
-  for (const path of ['boards/r1.yaml', 'drive.py']) writeFileSync(onBoard(path), 'by hand');
+  writeFileSync(onBoard('boards/r1.yaml'), '');
   writeFileSync(onBoard('login'), '', { mode: 0o600 });
   const file = (path: string, text = 'new') => {
     return { path, content: Buffer.from(text), isExecutable: false, isSecret: false };
