@@ -48,7 +48,9 @@ test('one line and one flash add a dock, and the hub can roll back', async () =>
   // Each pad has its own key, which a rotation needs.
   await succeeds(site.roost('rotate'));
 
+  const { boot } = site.state('p1');
   await succeeds(site.flash('p1 --rollback'));
+  await site.wait('the hub reports again', () => site.state('p1').boot !== boot);
   await site.wait('the hub has given up p2', () => site.isOnline('p1') && !site.isOnline('p2'));
   // The robot on p2 stays there, because its charge continues without the hub.
   const occupant = () => site.state('p1').pads?.[0]?.lease ?? '';
