@@ -1,5 +1,5 @@
 /**
- * What the docking rules and a library tell each other (docs/inside/code.md). A library only runs
+ * What the docking rules and a library tell each other. A library only runs
  * the program's functions, stops the motors, and reports results and sensors.
  */
 
