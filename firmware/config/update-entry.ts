@@ -14,11 +14,9 @@ const EXAMPLE = 'ed25519:MFYMDspwGJYFxLmQtWMEm7kwz5c2ZHM0pEqUQg2MsOY=';
 export const updateSchema = described(
   z.strictObject({
     publicKey: described(
-      z
-        .string()
-        .refine((text) => publicKeyBytes(text) !== null, {
-          error: 'use the ed25519:... value that roost keygen --release printed',
-        }),
+      z.string().refine((text) => publicKeyBytes(text) !== null, {
+        error: 'use the ed25519:... value that roost keygen --release printed',
+      }),
       'The public release key, as printed by roost keygen --release.',
       EXAMPLE,
     ),
