@@ -48,7 +48,7 @@ const SCENES: Readonly<Record<string, Scene>> = {
     'away',
   ],
   'a robot that slips off': [...DOCKS, (it) => it.carry(null), 'approaching', 'docked'],
-  'a robot that is put on the pad, and taken away again': [
+  'a person docks the robot, and takes it away again': [
     (it) => it.order('hold'),
     (it) => it.carry(0),
     'docked',
