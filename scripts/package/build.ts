@@ -1,4 +1,4 @@
-/** Builds the npm package in dist/. `npm pack` and scripts/dependencies.js call this script. */
+/** Builds the npm package in dist/. `npm run prepack` calls this script. */
 
 import { rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
