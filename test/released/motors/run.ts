@@ -9,6 +9,7 @@ import { transform } from 'esbuild';
 import type { runRobot } from '../../../bin/index.ts';
 import type { Surroundings } from '../../../firmware/library/run-robot.ts';
 import type { StepSession } from '../../../firmware/library/step-session.ts';
+import type { RobotFields } from '../../../hardware/program/messages.ts';
 import type { OwnRobot, OwnRobotPorts } from '../../../hardware/program/own-robot.ts';
 import { ruledProgram } from '../../support/ruled-program.ts';
 import { loadCode, Site } from '../days/site.ts';
@@ -54,15 +55,13 @@ async function loadRunRobot(
 async function start(checkout: string, rig: Rig, style: Style) {
   const code = await loadCode(checkout);
   let session!: StepSession;
-  let body!: OwnRobot;
+  let body: OwnRobot | undefined;
+  const reported = Promise.withResolvers<RobotFields>();
   const { rules, write } = ruledProgram(
     { clock: { nowMs: () => rig.nowMs }, makeTimer: (fire) => rig.makeTimer(fire), warn() {} },
     (order) => session.obey(order),
-    (values) => body.hear(values),
+    (values) => (body ? body.hear(values) : reported.resolve(values)),
   );
-  const open = (ports: OwnRobotPorts) =>
-    (body = new code.OwnRobot(ports, (order) => rules.obey(order), 'no report yet'));
-  const site = new Site(code, { since: '0.5.0' }, [open]);
   const { promise, resolve } = Promise.withResolvers<'closed'>();
   // Each style closes away from the pad, where a member leaves the swarm immediately.
   const close = async () => resolve('closed');
@@ -77,7 +76,15 @@ async function start(checkout: string, rig: Rig, style: Style) {
   });
   const { ended } = await run({ ...rig.motors, ...style.motors?.(rig) });
   void ended.then(() => rig.process.exit(0));
-  return { site, body };
+  // A member starts its role only after the program's first report.
+  const first = await reported.promise;
+  const open = (ports: OwnRobotPorts): OwnRobot => {
+    body = new code.OwnRobot(ports, (order) => rules.obey(order), 'no report yet');
+    body.hear(first);
+    return body;
+  };
+  const site = new Site(code, { since: '0.5.0' }, [open]);
+  return { site, body: body! };
 }
 
 const EVENTS: Readonly<Record<Style['event'], (rig: Rig, site: Site) => unknown>> = {
