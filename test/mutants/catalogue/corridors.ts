@@ -46,7 +46,7 @@ export const WAY: readonly Mutant[] = [
     file: 'src/protocol/block.ts',
     find: 'const isRecorded =',
     replace:
-      'if (this.context.roster.pads[this.pad]!.corridor) return null;\n    const isRecorded =',
+      'if (this.presence.context.roster.pads[this.pad]!.corridor) return null;\n    const isRecorded =',
     hunt: null,
     test: ['test/src/protocol/block.test.ts', 'guards a corridor'],
   },
