@@ -114,6 +114,11 @@ export class Entry {
     return this.untilMs === null && this.waitedMs >= maxMs;
   }
 
+  /** The robot is not admitted, and an acceptor has refused its last attempt. */
+  get isRefused(): boolean {
+    return this.untilMs === null && (this.attempts.at(-1)?.refusals.size ?? 0) > 0;
+  }
+
   /** How long some acceptor has had this entry on record without the robot being admitted. */
   get unconfirmedMs(): number {
     const { recordedAtMs, untilMs, isInherited, isWithdrawn, context } = this;

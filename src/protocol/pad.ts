@@ -225,8 +225,9 @@ export class Pad implements PadFacts {
         token.noteArrival(message.robot, message.fence);
         return this.noteReleased(message);
       case 'exit':
-        // The holder may be waiting for this release, even if the pad has missed an earlier copy.
-        if (turn.entry?.untilMs === null) turn.entry.sendEnterBy(context.now);
+        // The holder may be waiting for this release, also if the pad has missed an earlier copy.
+        if (turn.entry?.isRefused || (view.docked?.robot === from && !view.isHolderDocked))
+          turn.entry?.sendEnterBy(context.now);
         view.noteExit(from, message.fence);
         acceptor?.release(from, message.fence);
         return null;

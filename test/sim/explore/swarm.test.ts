@@ -83,8 +83,8 @@ test('a release of the pad at any moment violates no guarantee', () => {
     {
       "complete": true,
       "depth": 13,
-      "states": 460611,
-      "transitions": 1055883,
+      "states": 461187,
+      "transitions": 1056039,
       "violations": [],
     }
   `);

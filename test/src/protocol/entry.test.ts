@@ -350,13 +350,20 @@ it('turns that newer tokens cut short add up, until the silent pad counts as out
   expect(robot.wait(0.6 * LAN.leaseMs).member.isOutOfOrder(0)).toBe(true);
 });
 
+it('an EXIT does not repeat an ENTER that is still on its way', () => {
+  const robot = asking();
+  robot.outputs = [];
+  robot.hear(2, { kind: 'exit', pad: 0, fence: fence(4, 9) }).wait(1);
+  expect(robot.messages('enter')).toEqual([]);
+});
+
 it('a holder that was refused asks again when the former occupant repeats its EXIT', () => {
   const exit = { kind: 'exit', pad: 0, fence: fence(4, 9) } as const;
   const refusal = { reason: 'occupied', highest: fence(4, 9), waitMs: 145_000 } as const;
   const robot = asking()
     .hear(2, exit)
     .wait(1)
-    .hear(PAD, { kind: 'refuse', pad: 0, robot: 0, fence: fence(5, 11), attempt: 2, ...refusal });
+    .hear(PAD, { kind: 'refuse', pad: 0, robot: 0, fence: fence(5, 11), attempt: 1, ...refusal });
   robot.outputs = [];
-  expect(robot.hear(2, exit).wait(1).messages('enter')).toMatchObject([{ attempt: 3 }]);
+  expect(robot.hear(2, exit).wait(1).messages('enter')).toMatchObject([{ attempt: 2 }]);
 });
