@@ -6,6 +6,6 @@
 import { spawnSync } from 'node:child_process';
 
 if (process.env._PACOTE_NO_PREPARE_) {
-  const args = [process.env.npm_execpath, 'run', 'prepack'];
+  const args = [`${process.env.npm_execpath}`, 'run', 'prepack'];
   process.exitCode = spawnSync(process.execPath, args, { stdio: 'inherit' }).status ?? 1;
 }
