@@ -99,7 +99,10 @@ export class RealCharges implements Check {
     const { schedule } = this.swarm;
     const { onPad, batteryPercent, defects } = robotBodyOf(host)!;
     if (onPad !== null && batteryPercent! >= midpointOf(host.charging)) this.uncharged.delete(host);
-    if (defects.pause === null || defects.pause === 'silent') this.pausedAtMs.delete(host);
+    // A report has one alarm, and that of a lost gauge replaces the one for a pause.
+    const isReported =
+      defects.pause === 'paused' || (defects.pause === 'alarm' && !defects.gaugeLost);
+    if (!isReported) this.pausedAtMs.delete(host);
     else if (!this.pausedAtMs.has(host)) this.pausedAtMs.set(host, schedule.nowMs);
     if (this.misreads(host)) this.misled.add(host);
   }
