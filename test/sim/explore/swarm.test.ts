@@ -98,8 +98,8 @@ test('a release of the pad at any moment violates no guarantee', () => {
     {
       "complete": true,
       "depth": 12,
-      "states": 202898,
-      "transitions": 598004,
+      "states": 207628,
+      "transitions": 605242,
       "violations": [],
     }
   `);
