@@ -26,13 +26,13 @@ test.each<[what: string, Round, depth: number, states: number, transitions: numb
   ['any order of frames', round('order'), 25, 23_516, 54_005],
   ['elections with three timeouts and two freezes', round('elections'), 12, 256_291, 607_609],
   ['a passive pad', { ...round('passive-pad'), depth: 8 }, 8, 151_884, 311_794],
-  ['a release of the pad at any moment', round('releases'), 13, 460_611, 1_055_883],
+  ['a release of the pad at any moment', round('releases'), 13, 461_187, 1_056_039],
   [
     'such a release of a passive pad',
     { name: 'passive', bounds: PASSIVE_RELEASES, depth: 12 },
     12,
-    202_898,
-    598_004,
+    207_628,
+    605_242,
   ],
   ['all faults together', { ...round('everything'), depth: 5 }, 5, 32_330, 48_188],
 ])('no guarantee is violated by %s', (_, searched, depth, states, transitions) => {

@@ -327,12 +327,18 @@ it('turns that newer tokens cut short add up, until the silent pad counts as out
   expect(robot.wait(0.6 * LAN.leaseMs).member.isOutOfOrder(0)).toBe(true);
 });
 
+it('an EXIT does not repeat an ENTER that is still on its way', () => {
+  const robot = asking().forget();
+  robot.hear(2, msg.exit(fence(4, 9))).wait(1);
+  expect(robot.messages('enter')).toEqual([]);
+});
+
 it('a holder that was refused asks again when the former occupant repeats its EXIT', () => {
   const exit = msg.exit(fence(4, 9));
   const robot = asking()
     .hear(2, exit)
     .wait(1)
-    .hear(PAD, msg.refuse('occupied', fence(5, 11), fence(4, 9), { attempt: 2, waitMs: 145_000 }))
+    .hear(PAD, msg.refuse('occupied', fence(5, 11), fence(4, 9), { attempt: 1, waitMs: 145_000 }))
     .forget();
-  expect(robot.hear(2, exit).wait(1).messages('enter')).toMatchObject([{ attempt: 3 }]);
+  expect(robot.hear(2, exit).wait(1).messages('enter')).toMatchObject([{ attempt: 2 }]);
 });
