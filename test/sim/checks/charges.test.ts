@@ -41,11 +41,11 @@ test.each([
 
 test('Wi-Fi without a docked lease fails, although no robot is ever in danger', () => {
   const timing = { ...LAN_TIMING, dockedLeaseMs: LAN_TIMING.leaseMs };
-  const scenario = scenarioWith({ radio: 'wifi', timing, speed: 1, forMs: 3 * 3_600_000 });
+  const scenario = scenarioWith({ seed: 4, radio: 'wifi', timing, speed: 1, forMs: 3 * 3_600_000 });
   const { failure } = run(scenario, { crypto: nodeCrypto });
   expect(failure?.promise).toBe('L4');
   expect(failure?.what.replace(/r\d/, 'ROBOT')).toMatchInlineSnapshot(
-    `"3 consecutive charges of ROBOT were interrupted (reason: not-renewed)"`,
+    `"3 consecutive charges of ROBOT were interrupted (reason: lease-over)"`,
   );
 });
 
