@@ -12,7 +12,10 @@ const projectsOf = (path: string) =>
 const unitFiles = found.flatMap(({ file, project }) => (project === 'unit' ? file : []));
 
 test('every test file belongs to a project, and to the gate or an area', () => {
-  const files = globSync('test/**/*.test.*', { cwd: ROOT }).filter((f) => !f.endsWith('.snap'));
+  const files = globSync('test/**/*.test.*', {
+    cwd: ROOT,
+    exclude: ['**/*.snap', '**/node_modules'],
+  });
   expect(files.filter((path) => projectsOf(path).length === 0)).toEqual([]);
   expect(found.filter((test) => areaOf(test) === undefined)).toEqual([]);
 });
