@@ -74,6 +74,8 @@ export class PythonProgram {
   log = '';
   /** What the member would log. */
   readonly notices: string[] = [];
+  /** The rules would undo a command that the program has given itself. */
+  bypassesRules = false;
   private obey!: (order: RobotOrder) => void;
   private readonly motors: string;
 
@@ -113,23 +115,26 @@ export class PythonProgram {
     const clock = monotonicClock();
     // Like a member, the test gives its commands once the program has reported.
     const early: RobotOrder[] = [];
+    const send = (order: RobotOrder) => input.write(`${JSON.stringify(order)}\n`);
     const { rules, write } = ruledProgram(
       {
         clock,
         makeTimer: (fire) => clockTimer(clock, fire),
         warn: (text) => this.notices.push(text),
       },
-      (order) => input.write(`${JSON.stringify(order)}\n`),
+      send,
       (values) => {
         this.reports.push({ ...values });
         for (const order of early.splice(0)) rules.obey(order);
       },
     );
     this.obey = (order) => (rules.docking ? rules.obey(order) : void early.push(order));
+    if (this.bypassesRules) this.obey = send;
+    const hear = this.bypassesRules ? (line: string) => this.reports.push(JSON.parse(line)) : write;
     createInterface({ input: output })
       .on('error', () => {})
       .on('close', () => queueMicrotask(() => rules.lost()))
-      .on('line', (line) => (line.startsWith('{"') ? write(line) : this.reports.push({ line })));
+      .on('line', (line) => (line.startsWith('{"') ? hear(line) : this.reports.push({ line })));
   }
 
   kill(signal: NodeJS.Signals = 'SIGKILL'): Promise<unknown[]> {
@@ -215,8 +220,9 @@ ${head}
 ${body.includes('await ') ? 'async ' : ''}def work():
 ${body.replace(/^/gm, '  ')}
 if __name__ == "__main__": ${launch}`;
-  const robot = new PythonProgram(context, BLOCKING + code).start(['python3', 'motors.py']);
-  robot.send('work');
+  const robot = new PythonProgram(context, BLOCKING + code);
+  robot.bypassesRules = true;
+  robot.start(['python3', 'motors.py']).send('work');
   return robot;
 }
 

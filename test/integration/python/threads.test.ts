@@ -279,8 +279,9 @@ def work():
     begin()
     ${code}
 ${launch}`;
-    const robot = new PythonProgram(context, program).start(['python3', 'motors.py']);
-    robot.send('work');
+    const robot = new PythonProgram(context, program);
+    robot.bypassesRules = true;
+    robot.start(['python3', 'motors.py']).send('work');
     await robot.called(/dock/);
     expect(problems(robot)).toEqual([]);
     return robot;
