@@ -122,7 +122,12 @@ function tsconfigJson(folder: string): string {
   return json({
     extends: pathOf('../tsconfig.base.json'),
     compilerOptions: { ...options, allowJs: true, paths: { roost: [pathOf('index.ts')] } },
-    include: ['**/*.ts', '**/*.mts', `${pathOf('../hardware')}/**/*.d.ts`],
+    include: [
+      '**/*.ts',
+      '**/*.mts',
+      `${pathOf('../hardware')}/**/*.d.ts`,
+      `${pathOf('../firmware/radio')}/*-transport.ts`,
+    ],
   });
 }
 
