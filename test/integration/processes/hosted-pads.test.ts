@@ -230,7 +230,10 @@ test('pads that are started separately still run as separate processes', async (
 });
 
 test('a pad with a duplicate makes the service unhealthy, and returns once that has stopped', async () => {
-  const site = await docks();
+  // The newcomer is the one that yields only if the other answers within four slots.
+  const timing =
+    '{ profile: lan, slotMs: 500, retryMs: 1000, beatMs: 2000, stableMs: 6000, leaseMs: 20000, dockedLeaseMs: 20000 }';
+  const site = await docks({ timing });
   const duplicate = site.start(['pad', 'p2', '--set', 'state=./elsewhere']);
   for (const id of ['r1', 'r2']) site.start(['robot', id]);
   await site.wait('p2 is in use', () => site.leased().includes('p2'));
