@@ -279,7 +279,9 @@ const PROGRAMS: Record<string, string | null> = {
 
 test.concurrent.for(Object.entries(PROGRAMS))(
   'after three crashes in an approach, a %s robot has an alarm until it docks',
-  async ([, program]) => {
+  async ([name, program]) => {
+    // `runRobot` raises its alarm with the first exception.
+    const cause = name === 'runRobot' ? 'driveTo() failed at robot.mjs:6' : 'keeps failing';
     await withSwarm({ ...OPTIONS, robots: 1, launch }, async (swarm) => {
       await init(swarm, '--broker', swarm.broker.url);
       const command = [process.execPath, './robot.mjs'];
@@ -307,7 +309,7 @@ test.concurrent.for(Object.entries(PROGRAMS))(
       await retryUntil(
         'the alarm outlasts the fault',
         ({ robots, alarms }) =>
-          robots.r1?.fault === null && alarms.some(({ text }) => text.includes('keeps failing')),
+          robots.r1?.fault === null && alarms.some(({ text }) => text.includes(cause)),
       );
       rmSync(join(swarm.folder, 'r1.broken'));
       await retryUntil('the alarm ends', ({ alarms }) => alarms.length === 0);
