@@ -53,6 +53,8 @@ export async function packPackage(
   for (const path of ['package.json', 'README.md', 'LICENSE', ...listed]) {
     if (path !== 'dist') cpSync(join(checkout, path), join(staging, path), { recursive: true });
   }
+  // The script `prepack` does the same, but no script runs here.
+  await run('npm', ['pkg', 'delete', 'scripts.prepare'], { cwd: staging });
   const builder = JSON.stringify(join(checkout, 'scripts/package/write-program.ts'));
   await run(
     process.execPath,
