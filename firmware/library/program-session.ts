@@ -9,9 +9,9 @@ import type { Robot } from './robot.ts';
 import { Session, type SessionPorts } from './session.ts';
 
 export class ProgramSession extends Session<RobotOrder> {
+  private readonly robot: Robot;
   private readonly clock: Clock;
   private readonly reported = new Reported<RobotFields>();
-  private say: (order: RobotOrder) => void = () => {};
   private place: DockState = 'away';
   /** Until its first move, a restarted program's `away` is only a guess. */
   private hasMoved = false;
@@ -19,10 +19,8 @@ export class ProgramSession extends Session<RobotOrder> {
   constructor(robot: Robot, ports: SessionPorts) {
     super(ports.write);
     this.clock = ports.clock;
-    robot.createBody((say) => {
-      this.say = say;
-      return this;
-    });
+    this.robot = robot;
+    robot.reportTo(this);
   }
 
   hear(values: RobotFields, bad: readonly BadField[] = []): void {
@@ -39,7 +37,7 @@ export class ProgramSession extends Session<RobotOrder> {
       this.place = order.do === 'approach' ? 'approaching' : 'leaving';
       this.hasMoved = true;
     }
-    if (!isDone) this.say(order);
+    if (!isDone) this.robot.obey(order);
     this.report({ isAsked: isDone || order.do === 'report' });
   }
 

@@ -119,12 +119,10 @@ export class Robot {
     this.read = robotReportReader(warn);
   }
 
-  /** Call it once. `make` creates what receives the robot's reports, and passes commands to `say`. */
-  createBody<Body extends ReportSink>(make: (say: (order: RobotOrder) => void) => Body): Body {
-    const body = make((order) => this.obey(order));
+  /** Call it once, with what receives the robot's reports. */
+  reportTo(body: ReportSink): void {
     this.body = body;
     body.hear({ place: 'away' });
-    return body;
   }
 
   /** Makes the battery unknown if its regular reports stop. The caller closes the watch. */
@@ -182,7 +180,7 @@ export class Robot {
     this.body!.hear({ ...values, alarm }, bad);
   }
 
-  private obey(order: RobotOrder): void {
+  obey(order: RobotOrder): void {
     if (order.do === 'report') return;
     this.watch?.commanded(order.do);
     const { running } = this;

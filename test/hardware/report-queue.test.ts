@@ -52,7 +52,8 @@ describe('a turn of the library that ends before the report timer fires', () => 
       memory: { remembered: null, store: { save: async () => {} } },
       onReport: ({ place }: BodyReport) => places.push(place),
     };
-    const body = robot.createBody((say) => new OwnRobot(ports, say, 'no program yet'));
+    const body = new OwnRobot(ports, (order) => robot.obey(order), 'no program yet');
+    robot.reportTo(body);
     robot.joined({ ended: new Promise(() => {}), close: async () => {} }).onTurn(take);
     await time.pass(1);
     places.length = 0;

@@ -17,7 +17,8 @@ async function libraryRobot(getClear?: () => unknown) {
     memory: { remembered: null, store: { save: async () => {} } },
   };
   const watch = library.watchBattery(ports);
-  const body = library.createBody((say) => new OwnRobot(ports, say, 'no program yet'));
+  const body = new OwnRobot(ports, (order) => library.obey(order), 'no program yet');
+  library.reportTo(body);
   const robot = library.joined({ ended: new Promise(() => {}), close: async () => {} });
   await time.pass(1);
   const command = async (given: BodyCommand) => {

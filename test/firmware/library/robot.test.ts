@@ -12,11 +12,8 @@ test('handlers never overlap, even if the robot is called again before it is cle
     await sleep(30);
     log.push('is clear');
   });
-  let obey: (order: RobotOrder) => void = () => {};
-  robot.createBody((say) => {
-    obey = say;
-    return { hear: ({ place }) => void (place && log.push(place)) };
-  });
+  const obey = (order: RobotOrder) => robot.obey(order);
+  robot.reportTo({ hear: ({ place }) => void (place && log.push(place)) });
   const joined = robot.joined({ ended: new Promise(() => {}), close: async () => {} });
   const docked = Promise.withResolvers<void>();
   joined.onTurn(async (turn) => {
@@ -45,13 +42,9 @@ const MOVED = { do: 'stop', moved: true } as const;
 function join(getClear?: () => unknown) {
   const robot = new Robot(getClear);
   const state: RobotFields = {};
-  let say: (order: RobotOrder) => void = () => {};
-  robot.createBody((given) => {
-    say = given;
-    return { hear: (values) => void Object.assign(state, values) };
-  });
+  robot.reportTo({ hear: (values) => void Object.assign(state, values) });
   const obey = (order: RobotOrder): Promise<void> => {
-    say(order);
+    robot.obey(order);
     return settle();
   };
   return { state, obey, ...robot.joined({ ended: new Promise(() => {}), close: async () => {} }) };

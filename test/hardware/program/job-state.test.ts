@@ -35,7 +35,8 @@ const ADAPTERS = {
   },
   library(time: FakeClock, warnings: string[]) {
     const robot = new Robot(undefined, (text) => warnings.push(text));
-    const body = robot.createBody((send) => openBody(time, send));
+    const body = openBody(time, (order) => robot.obey(order));
+    robot.reportTo(body);
     const { report } = robot.joined({ ended: new Promise(() => {}), close: async () => {} });
     return { body, report: report as (values: object) => void };
   },

@@ -16,7 +16,8 @@ export const openLibraryWorld: OpenWorld = async (options) => {
     ...{ leaveMs: LEAVE_MS, maxLeaveMs: 2 * LEAVE_MS, crossingMs: 0 },
   };
   robot.watchBattery(ports);
-  const body = robot.createBody((say) => new OwnRobot(ports, say, 'the program has not reported'));
+  const body = new OwnRobot(ports, (order) => robot.obey(order), 'the program has not reported');
+  robot.reportTo(body);
   const close = (): Promise<void> => body.close();
   program.start(robot.joined({ ended: new Promise(() => {}), close }));
   return { ...chassis.world, body, close };
