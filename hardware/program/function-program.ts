@@ -7,6 +7,7 @@
 import type { Docking } from '../../src/roles/index.ts';
 import type { Clock, Timer } from '../../src/runtime/ports.ts';
 import type { BadField, LibraryOrder, ProgramFields, RobotFields, RobotOrder } from './messages.ts';
+import type { ProgramListener } from './program.ts';
 import { StepRun } from './step-run.ts';
 
 interface FunctionPorts {
@@ -46,6 +47,22 @@ export class FunctionProgram {
       run.obey(order, ports.clock.nowMs());
       this.timer.set(ports.clock.nowMs());
     }
+  }
+
+  /** Listens to the program, and tells `listener` what it means to Roost. */
+  translating(listener: ProgramListener<RobotFields>): ProgramListener<ProgramFields> {
+    return {
+      onUp: () => {
+        this.lost();
+        listener.onUp?.();
+      },
+      onReport: (values, line, bad, isAcknowledgement) =>
+        listener.onReport(this.hear(values, bad), line, bad, isAcknowledgement),
+      onLost: (reason, loss, crash) => {
+        this.lost({ isHung: loss === 'hung' });
+        listener.onLost(reason, loss, crash);
+      },
+    };
   }
 
   /** Returns what the program's report means to Roost. */

@@ -34,21 +34,15 @@ export async function openProgramRobot(
     connection,
     readRobotLine,
     ports,
-    {
-      onUp() {
-        functions.lost();
-        robot.connected();
-      },
+    functions.translating({
+      onUp: () => robot.connected(),
       onReport(values, _line, bad, isAcknowledgement) {
-        robot.hear(functions.hear(values, bad), bad, isAcknowledgement);
+        robot.hear(values, bad, isAcknowledgement);
         start.heard();
         if (values.roostClose) ports.onCloseRequest?.();
       },
-      onLost(reason, loss) {
-        functions.lost({ isHung: loss === 'hung' });
-        robot.lost(reason, loss);
-      },
-    },
+      onLost: (reason, loss) => robot.lost(reason, loss),
+    }),
   );
   const robot = new OwnRobot(ports, (order) => functions.obey(order), program.waitsFor);
   await start.over;

@@ -16,7 +16,7 @@ import { ProcessLink } from './process-link.ts';
 import { formatIssue, Session } from './session.ts';
 import { SocketLink } from './socket-link.ts';
 
-interface ProgramListener<Values> {
+export interface ProgramListener<Values> {
   /** A new run has started, and was asked for a full report. */
   onUp?(): void;
   /** `bad` are the fields that are invalid or stale. */

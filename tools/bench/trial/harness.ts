@@ -133,23 +133,19 @@ export class ProgramHarness {
       connection,
       readRobotLine,
       { ...ports, onNotice, onStderr },
-      {
+      this.functions.translating({
         onUp: () => {
           this.reported = new Reported();
-          this.functions.lost();
           this.watch.noteRestart();
         },
-        onReport: (update, line, bad) => {
-          const values = this.functions.hear(update, bad);
-          this.onReport(values, update.roostMoves ? JSON.stringify(values) : line, bad);
-        },
+        onReport: (values, line, bad) =>
+          this.onReport(values, this.functions.docking ? JSON.stringify(values) : line, bad),
         onLost: (reason, loss, crash) => {
-          this.functions.lost({ isHung: loss === 'hung' });
           const last = this.lastStderr === '' ? '' : `; last line on stderr: ${this.lastStderr}`;
           if (loss === 'hung' && this.usesLibrary) this.onLost(this.wording.noAnswer);
           else this.onLost(crash?.exception === this.lastStderr ? crash.exit : reason, last);
         },
-      },
+      }),
     );
   }
 
