@@ -17,7 +17,7 @@ export class DockingAlarms {
   private confusedPads: readonly PadIndex[] = [];
   private readonly alarms: ActiveAlarms;
   private readonly situation: Situation;
-  /** Saved, because a program that contains its member restarts it after a lasting error. */
+  /** Saved, so that a restart does not send a program that crashes to the pad again. */
   crashes: number;
 
   constructor(alarms: ActiveAlarms, situation: Situation, crashes: number) {
