@@ -21,15 +21,17 @@ const REFUTED = 'it has returned false on a pad; it is tried again once its code
 export class Lane {
   private isProven: boolean;
   private readonly ports: LanePorts;
+  private readonly onError: (error: unknown) => void;
   private readonly refutation: string;
   private call: (() => unknown) | null;
   private isRunning = false;
   private dueAtMs = 0;
   private hasWarned = false;
 
-  constructor(motors: object, ports: LanePorts) {
+  constructor(motors: object, ports: LanePorts, onError: (error: unknown) => void) {
     const method = findMethod(motors, 'isInLane');
     this.ports = ports;
+    this.onError = onError;
     this.call = method && (() => method.call(motors));
     this.refutation = `refuted ${createHash('sha256').update(String(method)).digest().readUInt32BE()}`;
     this.isProven = ports.laneVerdict.text === PROVEN;
@@ -70,6 +72,7 @@ export class Lane {
       if (result === null || typeof result === 'boolean') return result;
       this.ignore(`it has returned a value of type ${typeof result}; return true, false or null`);
     } catch (error) {
+      this.onError(error);
       this.dueAtMs = this.ports.clock.nowMs() + GLITCH_MS;
       this.warnOnce(`isInLane() failed, so it is unknown: ${errorMessage(error)}`);
     } finally {

@@ -7,8 +7,15 @@ import type {
   ProgramFields,
   RobotFields,
 } from '../../hardware/program/messages.ts';
+import { truncateText } from '../../hardware/program/report-text.ts';
 import { Reported } from '../../hardware/program/reported.ts';
-import type { DockState, MoveResult, Step, StepReport } from '../../src/roles/index.ts';
+import type {
+  DockState,
+  MoveResult,
+  ProgramException,
+  Step,
+  StepReport,
+} from '../../src/roles/index.ts';
 import type { Lane } from './lane.ts';
 import { fullReport } from './reports.ts';
 import { countIn, type SavedText } from './saved-text.ts';
@@ -28,6 +35,8 @@ interface Driver {
   isAtRest(): boolean;
 }
 
+const DEFECTS = [TypeError, ReferenceError, RangeError, SyntaxError];
+
 export class StepSession extends Session<LibraryOrder> {
   /** What follows from the last move, unless the rules or the program have corrected that. */
   place: DockState = 'away';
@@ -42,6 +51,7 @@ export class StepSession extends Session<LibraryOrder> {
   private laneQuestion: Step['lane'] = null;
   private laneReading: Promise<void> = Promise.resolve();
   private inLane: boolean | null = null;
+  private exception: ProgramException | undefined;
 
   constructor(driver: Driver, ports: StepPorts) {
     super(ports.write);
@@ -51,6 +61,12 @@ export class StepSession extends Session<LibraryOrder> {
   }
 
   hear({ place, ...values }: RobotFields, bad: readonly BadField[] = []): void {
+    const known: RobotFields = this.reported.values;
+    // Most readings repeat the last one.
+    const isKnown = Object.entries(values).every(
+      ([key, value]) => Reflect.get(known, key) === value,
+    );
+    if (isKnown && !place && bad.length + this.reported.badFields.length === 0) return;
     const pad = place === 'away' && this.reported.values.pad ? { pad: null } : {};
     this.reported.update({ ...values, ...pad }, bad, this.ports.clock.nowMs());
     this.place = place ?? this.place;
@@ -58,7 +74,15 @@ export class StepSession extends Session<LibraryOrder> {
   }
 
   noteContacts(contacts: boolean | null): void {
+    if (contacts === this.contacts) return;
     this.contacts = contacts;
+    this.report();
+  }
+
+  noteException(text: string, error: unknown): void {
+    const count = (this.exception?.count ?? 0) + 1;
+    const isDefect = DEFECTS.some((kind) => error instanceof kind);
+    this.exception = { count, text: truncateText(text), isDefect };
     this.report();
   }
 
@@ -90,7 +114,7 @@ export class StepSession extends Session<LibraryOrder> {
   }
 
   protected state(): ProgramFields {
-    const { driver, contacts, inLane, setbacks } = this;
+    const { driver, contacts, inLane, setbacks, exception } = this;
     const docked = driver.hasContacts ? 'isDocked' : null;
     return {
       ...fullReport(this.reported, this.ports.clock.nowMs()),
@@ -103,6 +127,7 @@ export class StepSession extends Session<LibraryOrder> {
         lane: driver.lane.state,
         inLane,
         setbacks,
+        exception,
       },
     };
   }
@@ -125,7 +150,8 @@ export class StepSession extends Session<LibraryOrder> {
     this.isMoving = false;
     this.done = { step: order.roostStep?.id ?? 0, result };
     const goal = order.do === 'approach' ? 'docked' : 'away';
-    this.hear(result?.failure === null ? { place: goal } : {});
+    if (result?.failure === null) this.hear({ place: goal });
+    else this.report();
   }
 
   private async askLane(): Promise<void> {

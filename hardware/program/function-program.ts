@@ -4,7 +4,7 @@
  * and reports pass through.
  */
 
-import type { Docking } from '../../src/roles/index.ts';
+import type { Docking, StepReport } from '../../src/roles/index.ts';
 import type { Clock, Timer } from '../../src/runtime/ports.ts';
 import type { BadField, LibraryOrder, ProgramFields, RobotFields, RobotOrder } from './messages.ts';
 import type { ProgramListener } from './program.ts';
@@ -18,6 +18,7 @@ interface FunctionPorts {
   /** Receives a report that has changed without one from the program, never from within `obey`. */
   onChange(values: RobotFields, bad: readonly BadField[]): void;
   onNotice(text: string): void;
+  onSteps?(report: StepReport): void;
 }
 
 export class FunctionProgram {
@@ -71,6 +72,7 @@ export class FunctionProgram {
     this.isHung = false;
     if (!roostMoves) return this.run ? {} : values;
     this.bad = bad;
+    this.ports.onSteps?.(roostMoves);
     this.run ??= new StepRun(values, roostMoves, clock.nowMs(), send, (text) =>
       this.warnOnce(text),
     );

@@ -1,5 +1,6 @@
 /** Opens the body of a robot that a user's program drives, over JSON lines. */
 
+import type { StepReport } from '../../src/roles/index.ts';
 import type { Body } from '../../src/runtime/ports.ts';
 import { FunctionProgram } from './function-program.ts';
 import type { ProgramBody, ProgramConnection, ProgramLinkPorts } from './link.ts';
@@ -10,7 +11,10 @@ import { readRobotLine } from './read-report.ts';
 import { HANG_NOTICED_MS } from './session.ts';
 import { StartupWait } from './startup-wait.ts';
 
-interface ProgramRobotPorts extends Omit<OwnRobotPorts, 'onNotice'>, ProgramLinkPorts {}
+interface ProgramRobotPorts extends Omit<OwnRobotPorts, 'onNotice'>, ProgramLinkPorts {
+  /** Receives what a library reports about the program's functions. */
+  onSteps?(report: StepReport): void;
+}
 
 /** The new program could not continue a move, but the old one may never finish it. */
 export const FINISH_MOVE_MS = 30_000;

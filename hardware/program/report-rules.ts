@@ -123,6 +123,9 @@ const STEP_REPORT = shape.fields<StepReport>({
   lane: shape.oneOf('untried', 'proven', null),
   inLane: shape.orNull(shape.FLAG),
   setbacks: shape.WHOLE,
+  exception: shape.maybe(
+    shape.fields({ count: shape.WHOLE, text: shape.TEXT, isDefect: shape.FLAG }),
+  ),
 });
 
 export const stepReport: Rule<StepReport> = (given) => {

@@ -15,6 +15,10 @@ export class Reported<Values extends object> {
   private readonly bad = new Map<string, BadField & { readonly alarmAtMs: number }>();
 
   update(values: Values, bad: readonly BadField[], nowMs = 0): void {
+    if (bad.length + this.bad.size === 0) {
+      this.values = { ...this.values, ...values };
+      return;
+    }
     const isGood = (key: string): boolean => bad.every((field) => field.key !== key);
     const kept = Object.entries(this.values).filter(([key]) => isGood(key));
     this.values = { ...Object.fromEntries(kept), ...values };

@@ -12,6 +12,7 @@ from contextlib import suppress
 from functools import lru_cache
 from string import hexdigits
 from types import FrameType
+from typing import Any
 
 from ._shared import MANUAL, now, spawn
 from ._threads import author_of
@@ -38,6 +39,10 @@ def locate_error(error: BaseException) -> str:
 
 
 _logged_at: dict[str, float] = {}
+# No program raises these to report a failed move.
+_DEFECTS = (ArithmeticError, AttributeError, ImportError, LookupError, NameError, TypeError)
+# The latest one, as Roost's tests of a program read it.
+exception: dict[str, Any] = {}
 
 
 def describe_error(subject: str, error: BaseException, *, must_log: bool = False) -> str:
@@ -47,8 +52,15 @@ def describe_error(subject: str, error: BaseException, *, must_log: bool = False
         _logged_at[what] = now()
         lines = traceback.format_exception(type(error), error, error.__traceback__)
         log(f"{what}\n{''.join(lines).rstrip()}")
+    return note_exception(what, error)
+
+
+def note_exception(what: str, error: BaseException) -> str:
     summary = "".join(traceback.format_exception_only(type(error), error))
-    return f"{what}: {truncate(' '.join(summary.split()), 200)}"
+    text = f"{what}: {truncate(' '.join(summary.split()), 200)}"
+    count = exception.get("count", 0) + 1
+    exception.update(count=count, text=text, isDefect=isinstance(error, _DEFECTS))
+    return text
 
 
 def truncate(text: str, length: int) -> str:

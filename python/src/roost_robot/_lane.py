@@ -10,7 +10,7 @@ from contextlib import suppress
 from pathlib import Path
 
 from ._call import Call
-from ._errors import locate_error, warn
+from ._errors import locate_error, note_exception, warn
 from ._memory import SavedText
 from ._runner import Runner
 from ._sensors import Sensor
@@ -84,6 +84,7 @@ class Lane(Sensor):
         self.is_fresh = call is not self.outdated_call
         if call.error is not None:
             self.due_at = now() + GLITCH_S
+            note_exception(f"in_lane() failed{locate_error(call.error)}", call.error)
             kind = type(call.error).__name__
             self.warn_once(f"in_lane() raised {kind}{locate_error(call.error)}, so it is unknown")
         # A comparison of NumPy's numbers has a type of its own.

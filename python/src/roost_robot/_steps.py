@@ -7,7 +7,7 @@ from contextlib import suppress
 from typing import Any
 
 from ._call import Call
-from ._errors import warn
+from ._errors import exception, warn
 from ._lane import Lane
 from ._memory import Memory, SavedText
 from ._sensors import Sensor
@@ -103,6 +103,7 @@ class Steps:
             "lane": self.lane.state,
             "inLane": self.lane.answer,
             "setbacks": self.count_setbacks(),
+            **({"exception": dict(exception)} if exception else {}),
         }
 
 

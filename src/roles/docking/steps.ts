@@ -28,6 +28,15 @@ export interface MoveResult {
   readonly tookMs: number;
 }
 
+/** The latest exception in one of the program's functions. */
+export interface ProgramException {
+  /** Since the program started. */
+  readonly count: number;
+  readonly text: string;
+  /** A `TypeError` or the like, which no program throws to report a failed move. */
+  readonly isDefect: boolean;
+}
+
 export interface StepReport {
   /** The last step whose move has ended, and after which the motors were stopped and the sensors read. */
   readonly step: number;
@@ -48,4 +57,6 @@ export interface StepReport {
   /** The answer during that step. It is false only for a robot at rest. */
   readonly inLane: boolean | null;
   readonly setbacks: number;
+  /** Only `roost test` and `roost bench --check` read this. */
+  readonly exception?: ProgramException | undefined;
 }

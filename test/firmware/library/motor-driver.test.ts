@@ -442,7 +442,7 @@ test.each([
 test('a getter named isInLane is not read', () => {
   const motors = Object.create(Object.defineProperty({}, 'isInLane', { get: fail }));
   const ports = { laneVerdict: { text: '' } } as LanePorts;
-  expect(new Lane(motors, ports).state).toBeNull();
+  expect(new Lane(motors, ports, () => {}).state).toBeNull();
 });
 
 test('an isInLane() that was false on a pad is ignored after a restart, until it changes', async () => {

@@ -1,0 +1,15 @@
+/** Locates an error in the owner's code. */
+
+/** Frames of Node.js, of installed packages, and of a checkout of Roost. */
+const FOREIGN =
+  /node:|node_modules|\/(firmware\/library\/[\w-]+\.ts|hardware\/link\/|sim\/testing\/|bin\/floor\.ts)/;
+
+/** Such as ` at motors.ts:12`, for the innermost frame of the program; empty if there is none. */
+export function atSourceLine(error: unknown): string {
+  const lines = error instanceof Error ? (error.stack ?? '').split('\n') : [];
+  const location = lines
+    .filter((line) => !FOREIGN.test(line))
+    .map((line) => /^\s+at .*\/([^/]+:\d+):\d+\)?$/.exec(line)?.[1])
+    .find((found) => found !== undefined);
+  return location ? ` at ${location}` : '';
+}
