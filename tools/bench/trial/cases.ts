@@ -66,6 +66,8 @@ const WORK_CHANGE_MS = 5000;
 const LONGEST_WAY_MS = 600_000;
 /** After this time on the way, the user is told what the case is waiting for. */
 const LONG_WAY_MS = 10_000;
+/** Longer than the libraries allow. */
+const MAKE_WAY_MS = 125_000;
 /** Some gauges need a moment for their first reading. */
 const MEASURED_MS = 3000;
 const REPORTS = 5;
@@ -147,6 +149,16 @@ export const CASES: readonly ConformanceCase[] = [
       await leave(harness, findings, 'while docked');
       const undocking = await observeMove(harness, { charging: false });
       for (const doubt of findDoubts(docking, undocking, harness.wording)) findings.warn(doubt);
+    },
+  },
+  {
+    title: 'makes way, if it can',
+    async play(harness, pad, findings) {
+      if (harness.state.roostWay == null) return;
+      harness.send({ do: 'wait', pad, ahead: 1, makeWay: pad });
+      await harness.until(() => harness.state.roostWay !== 'unmade', MAKE_WAY_MS);
+      if (harness.state.roostWay !== 'made') findings.fail(MISTAKES.makesNoWay);
+      harness.send({ do: 'stop' });
     },
   },
   {

@@ -35,6 +35,7 @@ export async function checkProgram({
     ...options,
     onProgress: say,
     onNotice: findings.fail,
+    onException: findings.fail,
   });
   onOpen?.(() => harness.end());
   await harness.open();

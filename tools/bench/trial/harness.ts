@@ -36,6 +36,8 @@ export interface HarnessOptions {
   onLine?(line: string): void;
   /** Called when the program exits or hangs. It is then restarted. */
   onLost?(reason: string): void;
+  /** Called with the latest exception in one of the program's functions, perhaps repeatedly. */
+  onException?(text: string): void;
 }
 
 /** Start-up allowance for the program, plus 2 s for an Arduino behind it. */
@@ -80,6 +82,7 @@ export class ProgramHarness {
       send: (order) => this.program?.send(order),
       onChange: (values, bad) => this.onReport(values, JSON.stringify(values), bad),
       onNotice: options.onNotice,
+      onSteps: ({ exception }) => exception && options.onException?.(exception.text),
     });
     this.turns.onLost(() => this.program && this.send({ do: 'leave' }));
   }

@@ -79,6 +79,8 @@ export const LIBRARY_WORDING: Wording = {
 
 /** The mistakes that read the same for both interfaces. */
 export const MISTAKES = {
+  makesNoWay:
+    'the robot did not make way, so it may wait in the lane; it must reach its resting place within 2 min',
   fraction: (battery: number): string =>
     `the program reports a battery level of ${battery} %, which looks like a fraction: report 61 for 61 %, not 0.61`,
   otherPad: (pad: string, reported: string): string =>
