@@ -1,5 +1,6 @@
 /** Follows one dock and its lane by the rovers' true positions and charge. */
-import { STEP_MS } from './room.ts';
+import type { FloorFailure } from './failure.ts';
+import { SLOW_STEP_MS } from './room.ts';
 import type { Rover } from './rover.ts';
 
 /** What the swarm intends and tells its owner. The floor cannot see that. */
@@ -8,7 +9,17 @@ export interface Intentions {
   readonly wants: ReadonlyMap<string, { readonly pad: string; readonly isSent: boolean }>;
   /** The robots and pads that an alarm is about. */
   readonly alarmed: ReadonlySet<string>;
+  /** The robots whose motors Roost has stopped. */
+  readonly resting: ReadonlySet<string>;
+  /** A mishap may make a move fail. */
+  readonly isTroubled?: boolean;
 }
+
+export const NO_INTENTIONS: Intentions = {
+  wants: new Map(),
+  alarmed: new Set(),
+  resting: new Set(),
+};
 
 export interface Handover {
   /** From the contacts opening until the next robot closes them. */
@@ -18,13 +29,13 @@ export interface Handover {
 }
 
 export interface DockFindings {
-  charges: number;
   /** A robot stood in the lane without charging, while another wanted the dock. */
   blockedMs: number;
   /** The dock was neither in use nor blocked, while a robot wanted it. */
   emptyMs: number;
-  readonly handovers: Handover[];
-  fail(code: 'sent-onto-robot' | 'blocked-without-alarm', text: string): void;
+  onCharge(rover: Rover): void;
+  onHandover(handover: Handover): void;
+  fail(code: FloorFailure['code'], robots: readonly string[], text: string): void;
 }
 
 /** A visit counts as a charge from this gain on. */
@@ -58,7 +69,7 @@ export class DockWatch {
     this.findings = findings;
   }
 
-  step({ wants, alarmed }: Intentions, nowMs: number): void {
+  step({ wants, alarmed, resting }: Intentions, nowMs: number): void {
     const { pad, rovers } = this;
     const inLane = rovers.filter(({ lanes }) => lanes.includes(pad));
     const waiting = rovers.filter(({ id }) => wants.get(id)?.pad === pad);
@@ -72,19 +83,20 @@ export class DockWatch {
       waiting.filter(({ id }) => wants.get(id)!.isSent),
     );
     this.checkBlockage(inLane, waiting, alarmed);
+    this.checkWaiting(inLane.filter(({ id, pad }) => !pad && resting.has(id) && !alarmed.has(id)));
   }
 
   private followVisit(rover: Rover | undefined, nowMs: number): void {
     const { departure, findings } = this;
     if (rover !== this.visit?.rover) {
       const idle = rover && departure?.idle?.get(rover);
-      if (idle) findings.handovers.push({ gapMs: nowMs - departure!.atMs, idleMs: idle.ms });
+      if (idle) findings.onHandover({ gapMs: nowMs - departure!.atMs, idleMs: idle.ms });
       this.departure = rover ? null : { rover: this.visit!.rover, atMs: nowMs, idle: null };
       this.visit = rover ? { rover, chargedAt: rover.pack.percent + CHARGE_POINTS } : null;
     }
     if (!this.visit || this.visit.rover.pack.percent < this.visit.chargedAt) return;
     this.visit.chargedAt = Number.POSITIVE_INFINITY;
-    findings.charges += 1;
+    findings.onCharge(this.visit.rover);
   }
 
   /** Only a robot that stands still shows when it has been called. */
@@ -96,7 +108,7 @@ export class DockWatch {
     );
     for (const [rover, idle] of departure.idle) {
       idle.hasMoved ||= !rover.isStill;
-      if (!idle.hasMoved) idle.ms += STEP_MS;
+      if (!idle.hasMoved) idle.ms += SLOW_STEP_MS;
     }
   }
 
@@ -110,11 +122,20 @@ export class DockWatch {
       if (other && !this.sent.includes(rover))
         this.findings.fail(
           'sent-onto-robot',
+          [other.id, rover.id],
           `${rover.id} was sent to ${pad} before ${other.id} had left its lane`,
         );
       if (inLane.includes(rover)) admitted.set(rover, rover.placements);
     }
     this.sent = sent;
+  }
+
+  private checkWaiting(resting: readonly Rover[]): void {
+    const [next] = this.sent;
+    const rover = resting.find((one) => this.standingMs.get(one)! >= BLOCKS_AFTER_MS);
+    if (!rover || !next) return;
+    const text = `${rover.id} waits in the lane of ${this.pad}, where ${next.id} must dock`;
+    this.findings.fail('waits-in-lane', [rover.id, next.id], text);
   }
 
   private checkBlockage(
@@ -126,18 +147,19 @@ export class DockWatch {
     for (const rover of this.rovers) {
       const isUseless = inLane.includes(rover) && rover.isStill && !rover.pack.isCharging;
       const isInTheWay = isUseless && waiting.some((other) => other !== rover);
-      standingMs.set(rover, isInTheWay ? (standingMs.get(rover) ?? 0) + STEP_MS : 0);
+      standingMs.set(rover, isInTheWay ? (standingMs.get(rover) ?? 0) + SLOW_STEP_MS : 0);
     }
     const blockers = inLane
       .filter((rover) => standingMs.get(rover)! >= BLOCKS_AFTER_MS)
       .map(({ id }) => id);
-    if (blockers.length > 0) findings.blockedMs += STEP_MS;
-    else if (waiting.length > 0 && !this.visit) findings.emptyMs += STEP_MS;
+    if (blockers.length > 0) findings.blockedMs += SLOW_STEP_MS;
+    else if (waiting.length > 0 && !this.visit) findings.emptyMs += SLOW_STEP_MS;
     const isSilent = blockers.length > 0 && ![pad, ...blockers].some((id) => alarmed.has(id));
-    this.silentMs = isSilent ? this.silentMs + STEP_MS : 0;
+    this.silentMs = isSilent ? this.silentMs + SLOW_STEP_MS : 0;
     if (this.silentMs === ALARM_WITHIN_MS)
       findings.fail(
         'blocked-without-alarm',
+        blockers,
         `${blockers.join(' and ')} blocked ${pad} for a minute without an alarm`,
       );
   }

@@ -1,28 +1,25 @@
-/** Runs a room in real time, and lets a program drive each rover over a socket (docs/reference/floor.md). */
+/** Lets a program in another process drive each rover over a socket (docs/reference/floor.md). */
 import { once } from 'node:events';
 import { createServer, type Server, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import * as z from 'zod';
-import type { Intentions } from './dock-watch.ts';
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import type { FloorPlan } from '../../firmware/library/floor-link.ts';
+import { isObject, parseJson } from '../../src/common/json.ts';
+import { type Intentions, NO_INTENTIONS } from './dock-watch.ts';
 import { Judge } from './judge.ts';
-import { Room, type RoomOptions, STEP_MS } from './room.ts';
+import type { Layout } from './layout.ts';
+import { BAD_REQUEST, isValidRequest, STEP_MS } from './request.ts';
+import { Room, type RoomOptions } from './room.ts';
 import type { Rover } from './rover.ts';
 
-const REQUEST = z.object({
-  id: z.number().optional(),
-  drive: z.tuple([z.number(), z.number()]).optional(),
-});
-const BAD_REQUEST = {
-  error: 'send {} or {"drive":[SPEED,TURN]}, with finite numbers in m/s and rad/s',
-};
 /** After a longer stall of this computer, the room pauses, because no program could have reacted. */
 const MAX_CATCH_UP_MS = 60;
 
 export class Floor {
   readonly room: Room;
   readonly judge: Judge;
-  intentions: Intentions = { wants: new Map(), alarmed: new Set() };
+  intentions: Intentions = NO_INTENTIONS;
   /** Whether any program has connected. */
   isUsed = false;
   private readonly folder: string;
@@ -33,15 +30,11 @@ export class Floor {
   /** The sockets are created in `folder`. */
   static async open(options: RoomOptions, folder: string): Promise<Floor> {
     const floor = new Floor(options, folder);
-    for (const rover of floor.room.rovers.values()) {
-      const server = createServer((socket) => floor.serve(rover, socket));
-      floor.servers.push(server);
-      await once(server.listen(floor.socketOf(rover.id)), 'listening');
-    }
+    await floor.listen();
     return floor;
   }
 
-  private constructor(options: RoomOptions, folder: string) {
+  constructor(options: RoomOptions, folder: string) {
     this.room = new Room(options);
     this.judge = new Judge(this.room);
     this.folder = folder;
@@ -51,24 +44,36 @@ export class Floor {
     return join(this.folder, `${robot}.sock`);
   }
 
-  start(): void {
+  async listen(): Promise<void> {
+    for (const rover of this.room.rovers.values()) {
+      const server = createServer((socket) => this.serve(rover, socket));
+      this.servers.push(server);
+      await once(server.listen(this.socketOf(rover.id)).unref(), 'listening');
+    }
+  }
+
+  /** Runs in real time. `step` must advance the room by one step. */
+  start(step: () => void = () => this.judge.step(this.intentions)): void {
     let steppedToMs = performance.now();
-    this.timer = setInterval(() => {
-      const nowMs = performance.now();
-      steppedToMs = Math.max(steppedToMs, nowMs - MAX_CATCH_UP_MS);
-      for (; steppedToMs + STEP_MS <= nowMs; steppedToMs += STEP_MS)
-        this.judge.step(this.intentions);
-    }, STEP_MS);
+    const catchUp = async (): Promise<void> => {
+      steppedToMs = Math.max(steppedToMs, performance.now() - MAX_CATCH_UP_MS);
+      // Whatever a step has begun, such as opening a program, continues before the next one.
+      for (; this.timer && steppedToMs + STEP_MS <= performance.now(); await nextTurn()) {
+        steppedToMs += STEP_MS;
+        step();
+      }
+    };
+    this.timer = setInterval(catchUp, STEP_MS);
   }
 
   close(): void {
     clearInterval(this.timer);
+    this.timer = undefined;
     for (const server of this.servers) server.close();
     for (const socket of this.sockets) socket.destroy();
   }
 
   private serve(rover: Rover, socket: Socket): void {
-    const { docks, homes } = this.room.layout;
     const send = (message: object): boolean => socket.write(`${JSON.stringify(message)}\n`);
     this.isUsed = true;
     this.sockets.add(socket);
@@ -79,20 +84,29 @@ export class Floor {
         rover.drive(0, 0);
         this.sockets.delete(socket);
       });
-    send({ docks: Object.fromEntries(docks), home: homes.get(rover.id) });
+    const plan = planOf(this.room.layout, rover.id);
+    send(plan);
     createInterface({ input: socket })
       .on('error', () => {})
-      .on('line', (line) => send(answer(rover, line)));
+      .on('line', (line) => send(answer(rover, line, plan)));
   }
 }
 
-export function answer(rover: Rover, line: string): object {
-  try {
-    const { id, drive } = REQUEST.parse(JSON.parse(line));
-    if (!drive) return { id, ...rover.sense() };
-    rover.drive(...drive);
-    return { id };
-  } catch {
-    return BAD_REQUEST;
-  }
+export function planOf({ docks, homes, radius }: Layout, robot: string): FloorPlan {
+  const pads = [...docks].map(([id, { at, laneEnd }]) => [id, { place: at, laneEnd }] as const);
+  return {
+    docks: Object.fromEntries(pads.map(([id, { place }]) => [id, place[0]])),
+    pads: Object.fromEntries(pads),
+    home: homes.get(robot)!.at,
+    radius,
+  };
+}
+
+export function answer(rover: Rover, line: string, { pads }: FloorPlan): object {
+  const request = parseJson(line);
+  const id = isObject(request) && typeof request.id === 'number' ? request.id : undefined;
+  if (!isValidRequest(request, pads)) return { id, ...BAD_REQUEST };
+  if (!request.drive && !request.goTo) return { id, ...rover.sensors.read() };
+  rover.obey(request);
+  return { id };
 }

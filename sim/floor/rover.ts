@@ -1,75 +1,83 @@
-/** A round differential-drive robot: its wheels, its sensors and its battery. */
-import { type Body, Circle, type Fixture, Vec2, type World } from 'planck';
+/** A round differential-drive robot: its wheels, and where it truly is. */
+import { type Body, Circle, Vec2, type World } from 'planck';
+import type { FloorRequest } from '../../firmware/library/floor-link.ts';
 import type { RandomStream } from '../world/random-stream.ts';
-import { type Point, ROBOT_RADIUS } from './layout.ts';
+import { Autopilot } from './autopilot.ts';
+import {
+  distanceToRectangle,
+  offset,
+  type Point,
+  type Pose,
+  type Scene,
+  seenFrom,
+} from './geometry.ts';
+import type { Layout } from './layout.ts';
 import type { Pack } from './pack.ts';
-import { type Part, touching } from './parts.ts';
+import { Sensors } from './sensors.ts';
 
-/** What a program can sense (docs/reference/floor.md). */
-export interface Readings {
-  readonly pose: readonly [x: number, y: number, heading: number];
-  readonly ranges: readonly number[];
-  readonly pad: string | null;
-  readonly battery: number | null;
-  readonly charging: boolean;
+interface RoverParts {
+  readonly world: World;
+  readonly layout: Layout;
+  readonly pack: Pack;
+  readonly random: RandomStream;
+  /** What the robot can see. A high sensor looks over the docks. */
+  look(isHigh: boolean): Scene;
 }
 
 const MASS_KG = 2;
-const HALF_TRACK = 0.08;
-const MAX_WHEEL_SPEED = 0.6;
+/** As a share of the diameter. */
+const TRACK = 2 / 3;
 /** In m/s². A wheel that is asked for more spins or skids. */
 const GRIP = { min: 1.5, max: 3 } as const;
 /** Even a wheel that grips covers up to this much less ground than it turns. */
 const MAX_CREEP = 0.03;
-const RANGE = { rays: 24, reach: 1, noise: 0.005 } as const;
-/** The pose wanders within these bounds, as that of a localization does. */
-const POSE_ERRORS = [0.015, 0.015, 0.03] as const;
 /** In m/s and rad/s. */
 const STILL = { speed: 0.01, turn: 0.1 } as const;
+const AT_REST = 1e-6;
+/** The contacts are sprung. */
+const CONTACT_TRAVEL = 0.025;
 
-export class Rover {
+export class Rover implements Pose {
   readonly id: string;
   readonly pack: Pack;
+  readonly sensors: Sensors;
+  at: Point = [0, 0];
+  heading = 0;
+  /** The dock whose contacts the robot closes. */
+  pad: string | null = null;
+  /** The docks whose lanes any part of the robot is in. */
+  lanes: readonly string[] = [];
   /** The wheels turn without moving the robot. */
   isStuck = false;
-  /** A lasting error of the sensed x coordinate, which makes the robot miss a dock. */
-  poseOffset = 0;
+  /** Its job drains the battery, even at a standstill. */
+  isWorking = false;
   /** How often a person has put the robot down. */
   placements = 0;
+  private readonly layout: Layout;
   private readonly body: Body;
-  private readonly hull: Fixture;
-  private readonly nose: Fixture;
   private readonly wheels: { readonly y: number; readonly creep: number; speed: number }[];
-  private errors: number[] = [0, 0, 0];
+  private readonly autopilot: Autopilot;
   private readonly random: RandomStream;
 
-  constructor(world: World, id: string, [x, y]: Point, pack: Pack, random: RandomStream) {
+  constructor(id: string, { world, layout, pack, random, look }: RoverParts) {
+    const { radius, homes } = layout;
+    const { at, heading } = homes.get(id)!;
     this.id = id;
+    this.layout = layout;
     this.pack = pack;
     this.random = random;
-    this.body = world.createDynamicBody({ position: { x, y }, angle: -Math.PI / 2 });
-    this.hull = this.body.createFixture(new Circle(ROBOT_RADIUS), {
-      density: MASS_KG / (Math.PI * ROBOT_RADIUS ** 2),
-      userData: { kind: 'hull', id } satisfies Part,
-    });
-    this.nose = this.body.createFixture(new Circle({ x: ROBOT_RADIUS, y: 0 }, 0.005), {
-      isSensor: true,
-      userData: { kind: 'nose', id } satisfies Part,
-    });
-    this.wheels = [HALF_TRACK, -HALF_TRACK].map((y) => ({
-      y,
+    this.body = world.createDynamicBody({ position: { x: at[0], y: at[1] }, angle: heading });
+    const density = MASS_KG / (Math.PI * radius ** 2);
+    this.body.createFixture(new Circle(radius), { density, userData: this });
+    this.body.setFixedRotation(layout.isOnRail);
+    this.wheels = [1, -1].map((side) => ({
+      y: side * TRACK * radius,
       creep: random.between(0, MAX_CREEP),
       speed: 0,
     }));
-  }
-
-  get position(): Point {
-    const { x, y } = this.body.getPosition();
-    return [x, y];
-  }
-
-  get heading(): number {
-    return this.body.getAngle();
+    this.sensors = new Sensors(this, look, random);
+    this.autopilot = new Autopilot(layout, look);
+    this.locate();
   }
 
   get isStill(): boolean {
@@ -82,84 +90,81 @@ export class Rover {
 
   /** Whether the wheels turn, which they also do while the robot is stuck. */
   get isDriven(): boolean {
-    return this.wheels.some(({ speed }) => speed !== 0);
+    return this.wheels[0]!.speed !== 0 || this.wheels[1]!.speed !== 0;
   }
 
-  /** The dock whose contacts the robot closes. */
-  get pad(): string | null {
-    return touching(this.nose, 'plate')[0] ?? null;
-  }
-
-  /** The docks whose lanes any part of the robot is in. */
-  get lanes(): string[] {
-    return touching(this.hull, 'lane');
+  get isTouching(): boolean {
+    for (let edge = this.body.getContactList(); edge; edge = edge.next)
+      if (edge.contact.isTouching()) return true;
+    return false;
   }
 
   /** In m/s and rad/s. The motors keep these speeds until the next call. */
   drive(speed: number, turn: number): void {
-    const scale = Math.min(1, MAX_WHEEL_SPEED / (Math.abs(speed) + Math.abs(turn) * HALF_TRACK));
-    for (const wheel of this.wheels) wheel.speed = scale * speed - scale * turn * wheel.y;
+    this.autopilot.goal = null;
+    this.steer(speed, turn);
+  }
+
+  /** Each from -1 to 1. */
+  setPower(left: number, right: number): void {
+    this.wheels[0]!.speed = left * this.layout.topSpeed;
+    this.wheels[1]!.speed = right * this.layout.topSpeed;
+  }
+
+  obey({ drive, goTo }: FloorRequest): void {
+    if (drive) this.drive(...drive);
+    if (goTo) this.autopilot.goal = goTo;
   }
 
   place([x, y]: Point, heading: number): void {
     this.placements += 1;
     this.body.setTransform({ x, y }, heading);
-    this.body.setLinearVelocity(Vec2.zero());
+    // The engine must run once, to find what the robot now touches.
+    this.body.setLinearVelocity({ x: 2 * AT_REST, y: 0 });
     this.body.setAngularVelocity(0);
+    this.locate();
   }
 
-  sense(): Readings {
-    const { body, errors, pack, pad } = this;
-    const [x, y] = this.position;
-    const heading = body.getAngle() + errors[2]!;
-    return {
-      pose: [
-        x + errors[0]! + this.poseOffset,
-        y + errors[1]!,
-        Math.atan2(Math.sin(heading), Math.cos(heading)),
-      ],
-      ranges: Array.from({ length: RANGE.rays }, (_, at) =>
-        this.range((2 * Math.PI * at) / RANGE.rays),
-      ),
-      pad,
-      battery: pack.reading,
-      charging: pack.isCharging,
-    };
-  }
-
-  /** Applies the wheels' traction for the next step of the engine. */
-  step(seconds: number, nowMs: number, areDocksPowered: boolean): void {
-    const { body, wheels, pack, random } = this;
-    pack.update(areDocksPowered && this.pad !== null, this.isDriven, nowMs);
+  /** Applies the wheels' traction for the next step of the engine. Returns whether the robot may move. */
+  step(seconds: number, nowMs: number): boolean {
+    const { body, pack, random, autopilot, sensors } = this;
+    if (autopilot.goal !== null) this.steer(...autopilot.steer(this, sensors.pose, nowMs));
+    sensors.step(seconds);
     const isPowered = !this.isStuck && pack.percent > 0;
-    const pushes = wheels.map(({ y, speed, creep }) => {
-      const at = body.getWorldPoint({ x: 0, y });
-      const rolling = body.getWorldVector({ x: isPowered ? speed * (1 - creep) : 0, y: 0 });
-      const slip = rolling.sub(body.getLinearVelocityFromWorldPoint(at));
-      return {
-        at,
-        impulse: slip.clamp(random.between(GRIP.min, GRIP.max) * seconds).mul(MASS_KG / 2),
-      };
-    });
-    for (const { at, impulse } of pushes) body.applyLinearImpulse(impulse, at);
-    this.errors = POSE_ERRORS.map((max, axis) => {
-      const error = this.errors[axis]! + random.between(-max, max) * Math.sqrt(seconds);
-      return Math.min(max, Math.max(-max, error));
-    });
+    const [velocity, spin] = [body.getLinearVelocity(), body.getAngularVelocity()];
+    if (!(isPowered && this.isDriven) && velocity.length() + Math.abs(spin) < AT_REST) return false;
+    const [cos, sin] = [Math.cos(this.heading), Math.sin(this.heading)];
+    const { x: vx, y: vy } = velocity;
+    for (const { y, speed, creep } of this.wheels) {
+      const ahead = (isPowered ? speed * (1 - creep) : 0) + spin * y;
+      const slip = new Vec2(ahead * cos - vx, ahead * sin - vy);
+      slip.clamp(random.between(GRIP.min, GRIP.max) * seconds).mul(MASS_KG / 2);
+      body.applyLinearImpulse(slip, { x: this.at[0] - y * sin, y: this.at[1] + y * cos });
+    }
+    return true;
   }
 
-  /** The distance from the hull to the next obstacle. */
-  private range(angle: number): number {
-    const { body } = this;
-    const length = ROBOT_RADIUS + RANGE.reach;
-    const end = body.getWorldPoint({ x: length * Math.cos(angle), y: length * Math.sin(angle) });
-    let nearest = 1;
-    body.getWorld().rayCast(body.getPosition(), end, (fixture, _point, _normal, fraction) => {
-      if (!fixture.isSensor()) nearest = Math.min(nearest, fraction);
-      return nearest;
-    });
-    if (nearest === 1) return RANGE.reach;
-    const noise = this.random.between(-RANGE.noise, RANGE.noise);
-    return Math.min(RANGE.reach, Math.max(0, nearest * length - ROBOT_RADIUS + noise));
+  /** Takes the position from the engine. */
+  locate(): void {
+    const { docks, radius, dockTolerance } = this.layout;
+    const { x, y } = this.body.getPosition();
+    this.at = [x, y];
+    this.heading = this.body.getAngle();
+    this.pad = null;
+    const lanes: string[] = [];
+    for (const [id, dock] of docks) {
+      if (distanceToRectangle(dock.lane, this.at) >= radius) continue;
+      lanes.push(id);
+      const [ahead, aside] = seenFrom(dock, offset(this, radius));
+      if (Math.abs(ahead - radius) < CONTACT_TRAVEL && Math.abs(aside) < dockTolerance)
+        this.pad = id;
+    }
+    this.lanes = lanes;
+  }
+
+  private steer(speed: number, turn: number): void {
+    const fastest = Math.abs(speed) + Math.abs(turn) * this.wheels[0]!.y;
+    const scale = Math.min(1, this.layout.topSpeed / fastest);
+    for (const wheel of this.wheels) wheel.speed = scale * speed - scale * turn * wheel.y;
   }
 }

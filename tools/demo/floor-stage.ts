@@ -6,19 +6,11 @@ import { join } from 'node:path';
 import { stringify } from 'yaml';
 import { quoted } from '../../firmware/index.ts';
 import type { SwarmView } from '../../monitor/view/view.ts';
-import {
-  DOCK,
-  Floor,
-  type FloorSummary,
-  type Intentions,
-  LANE,
-  layOut,
-  ROBOT_RADIUS,
-} from '../../sim/floor/index.ts';
+import { Floor, type FloorSummary, type Intentions, usualLayout } from '../../sim/floor/index.ts';
 import { FLOOR_LIMITS } from '../../sim/index.ts';
 import { formatDuration, plural } from '../../src/common/format.ts';
 import { median } from '../../src/common/median.ts';
-import type { GuardName } from '../../src/protocol/index.ts';
+import { codesWith, type GuardName } from '../../src/protocol/index.ts';
 import { RECOMMENDED_CHARGING } from '../../src/roles/charging/index.ts';
 import { EXIT, ExitError, usageError } from '../cli/errors.ts';
 import { PROGRAM_LEAVE_MS } from '../init/new-swarm.ts';
@@ -29,13 +21,19 @@ import type { DemoCommand, Stage } from './stage.ts';
 
 const MANUAL = 'see docs/start/floor.md';
 const MAX_LISTED = 10;
+/** The demo sees an exception in a program only by its alarm. */
+const PROGRAM_ERRORS: ReadonlySet<unknown> = new Set([
+  ...codesWith('program'),
+  ...codesWith('crashed'),
+  'cannot-make-way',
+]);
 
 export async function floorStage(demo: DemoCommand, folder: string): Promise<Stage> {
   const { robots, pads = 1, speed, guard } = demo;
   if (robots > FLOOR_LIMITS.robots)
     throw usageError(`the floor has room for ${FLOOR_LIMITS.robots} robots; lower --robots`);
   const command = demo.program ?? copyExampleRover(folder);
-  const layout = layOut(robots, pads);
+  const layout = usualLayout(robots, pads);
   const floor = await Floor.open({ layout, speed, seed: randomInt(2 ** 32) }, folder);
   const leaveMs = await tryProgram(
     command,
@@ -56,6 +54,8 @@ export async function floorStage(demo: DemoCommand, folder: string): Promise<Sta
     onView(view) {
       if (!summary) floor.start();
       floor.intentions = intentionsOf(view);
+      for (const { code, member, text } of view.alarms)
+        if (member && PROGRAM_ERRORS.has(code)) floor.judge.fail('program-error', [member], text);
       // The shutdown is not judged, because it stops each robot wherever it is.
       summary = floor.judge.summary;
     },
@@ -124,12 +124,12 @@ export function floorSwarmFile(floor: Floor, { command, leaveMs, guard, url }: F
       rank: at + 1,
       board: { program: floorProgram(floor, id, command), leaveMs },
     })),
-    pads: [...docks].map(([id, x]) => ({
+    pads: [...docks].map(([id, { at, lane, laneEnd }]) => ({
       id,
       board: 'virtual',
       guard,
-      place: [x, DOCK.depth + ROBOT_RADIUS],
-      lane: { to: [x, LANE.length], width: LANE.width },
+      place: at,
+      lane: { to: laneEnd, width: lane.width },
     })),
     charging: { ...RECOMMENDED_CHARGING, offDock: 'cable' },
     state: './state',
@@ -143,5 +143,12 @@ export function intentionsOf({ robots, alarms }: SwarmView): Intentions {
     return online && wanted ? [[id, { pad: wanted, isSent }] as const] : [];
   });
   const subjects = alarms.flatMap(({ member, pad }) => [member, pad]).filter((id) => id !== null);
-  return { wants: new Map(wants), alarmed: new Set(subjects) };
+  const charging = Object.values(robots).filter(
+    ({ online, phase }) => online && phase === 'charging',
+  );
+  return {
+    wants: new Map(wants),
+    alarmed: new Set(subjects),
+    resting: new Set(charging.map(({ id }) => id)),
+  };
 }

@@ -4,7 +4,7 @@ import { mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { loadSwarm } from '../../../firmware/config/index.ts';
-import { Floor, layOut } from '../../../sim/floor/index.ts';
+import { Floor, usualLayout } from '../../../sim/floor/index.ts';
 import { floorSwarmFile } from '../../../tools/demo/floor-stage.ts';
 import { PROGRAM_LEAVE_MS } from '../../../tools/init/new-swarm.ts';
 import { roost } from '../../bin/run-roost.ts';
@@ -24,7 +24,7 @@ test.each(['controller', 'robots'] as const)(
     const [file, url] = [join(cwd, 'swarm.yaml'), 'mqtt://broker.test'];
     await roost(`init --robots 5 --pads 2 --board program --guard ${guard}`.split(' '), { cwd });
     const expected = settingsIn(file);
-    const floor = await Floor.open({ layout: layOut(5, 2), seed: 1, speed: 1 }, cwd);
+    const floor = await Floor.open({ layout: usualLayout(5, 2), seed: 1, speed: 1 }, cwd);
     floor.close();
     const leaveMs = PROGRAM_LEAVE_MS.real;
     writeFileSync(file, floorSwarmFile(floor, { command: 'true', leaveMs, guard, url }));
