@@ -17,6 +17,8 @@ interface Started {
 
 /** The frames between a call of `setTimeout` and this file. */
 const TIMER_CODE = /^$|^node:(internal\/(async_hooks|timers)|timers)\b/;
+/** The virtual ones are those of `roost test`. */
+const TIMER_TYPE = /^(Virtual)?(Timeout|Immediate)$/;
 /** By the asynchronous ID of a timer or immediate. */
 const owners = new Map<number, Belongings>();
 
@@ -50,20 +52,25 @@ export class Belongings implements Scope {
 
   noteResource(id: number, type: string, handle: object): void {
     this.activity += 1;
-    if (type !== 'Timeout' && type !== 'Immediate') return;
-    const caller = getCallSites(12)
-      .slice(2)
-      .find(({ scriptName }) => !TIMER_CODE.test(scriptName));
-    // Node.js shares its own timers among callers, such as those of `fetch`.
-    if (caller?.scriptName.startsWith('node:')) return;
+    if (!TIMER_TYPE.test(type)) return;
+    const line = type.startsWith('Virtual') ? 'the program' : callerOfTimer();
+    if (line === null) return;
     owners.set(id, this);
-    const line = `${basename(caller?.scriptName ?? '')}:${caller?.lineNumber}`;
     // Libraries defer work with immediates, and would never recover from losing one.
-    if (type === 'Immediate') this.immediates.add(id);
+    if (type.endsWith('Immediate')) this.immediates.add(id);
     else this.timers.set(id, { timer: handle as NodeJS.Timeout, line });
     const { onCleared } = this;
     if (onCleared) background(() => queueMicrotask(() => this.clear(onCleared)));
   }
+}
+
+/** Null for a timer of Node.js, which shares its own among callers, such as those of `fetch`. */
+function callerOfTimer(): string | null {
+  const caller = getCallSites(13)
+    .slice(3)
+    .find(({ scriptName }) => !TIMER_CODE.test(scriptName));
+  if (caller?.scriptName.startsWith('node:')) return null;
+  return `${basename(caller?.scriptName ?? '')}:${caller?.lineNumber}`;
 }
 
 function current(): Belongings | null {

@@ -22,6 +22,7 @@ import { disturbances, inquiries } from './disturbances.ts';
 import { DriveSupervisor } from './drive-supervisor.ts';
 import { DriveWatch, type JohnnyFive, OPT_OUT } from './drive-watch.ts';
 import { DRIVE_CLASSES } from './drives.ts';
+import { virtualFloor } from './floor-link.ts';
 import { beforeProcessEnds } from './process-end.ts';
 import { background } from './scope.ts';
 
@@ -58,6 +59,11 @@ export async function openBoard<Board>(
 ): Promise<Board> {
   const classes = classesOf(five);
   const plan = planOf(options);
+  // A test must not move a real robot.
+  if (process.env.FLOOR_SOCKET && !virtualFloor())
+    throw new Error(
+      'openBoard: only roost test simulates the Arduino, and only if every robot has a program of the form [node, SCRIPT]',
+    );
   let supervisor: DriveSupervisor | undefined;
   const live = await connect(options.port, plan, {
     onTrip: () => supervisor?.handleTrip(),
@@ -139,7 +145,8 @@ function connect(
       return { set: (atMs) => background(() => timer.set(atMs)) };
     },
     onNotice() {},
-    openPort: async (path) => writeAtOnce(await openPort(matchingPort(path), BAUD)),
+    openPort: async (path) =>
+      virtualFloor()?.openPort() ?? writeAtOnce(await openPort(matchingPort(path), BAUD)),
   };
   let isUp = false;
   const fail = (reason: string): void => {

@@ -7,7 +7,7 @@ import type { Conversion } from './gauge-kind.ts';
 export type Chemistry = ChemistryName | 'li-ion';
 
 /** A resting cell's voltage when it is empty, and when it is full. */
-const CELL_VOLTS: Readonly<Record<ChemistryName, readonly [empty: number, full: number]>> = {
+export const CELL_VOLTS: Readonly<Record<ChemistryName, readonly [empty: number, full: number]>> = {
   'lithium-ion': [3.2, 4.15],
   lifepo4: [3, 3.4],
   nimh: [1.05, 1.4],

@@ -46,10 +46,11 @@ function withOomScore<T>(score: string, start: () => T): T {
 }
 
 /** Omits Roost's secrets and systemd variables, and supplies the Python module or the library. */
-function environment(command: Command): NodeJS.ProcessEnv {
+export function environment(command: Command): NodeJS.ProcessEnv {
   const { folder, hiddenVariables = [], id, dataFolder, mirrorFolder } = command;
   const own = /^(?:ROOST_|NOTIFY_SOCKET$|WATCHDOG_)/;
-  const others = Object.entries(process.env).filter(
+  const inherited = { ...process.env, ...command.variables };
+  const others = Object.entries(inherited).filter(
     ([name]) => !own.test(name) && !hiddenVariables.includes(name),
   );
   // lgpio, which gpiozero and RPi.GPIO use, changes to the directory LG_WD and creates a pipe there.
@@ -62,7 +63,7 @@ function environment(command: Command): NodeJS.ProcessEnv {
     ...(isMirrored && { LG_WD: mirrorFolder }),
     ...Object.fromEntries(others),
     // Last, so that the user's own modules take precedence.
-    PYTHONPATH: [process.env.PYTHONPATH, PYTHON_MODULE_FOLDER].filter(Boolean).join(delimiter),
+    PYTHONPATH: [inherited.PYTHONPATH, PYTHON_MODULE_FOLDER].filter(Boolean).join(delimiter),
     ...(usesLibrary(command) && runtimeEnvironment()),
     ...(id && { ROOST_ID: id }),
     ...(dataFolder && { ROOST_DATA: dataFolder }),

@@ -21,6 +21,8 @@ export type ProgramConnection =
       readonly dataFolder?: string;
       /** Where to provide a writable mirror of `folder`, if that is read-only. */
       readonly mirrorFolder?: string;
+      /** Further environment variables. */
+      readonly variables?: Readonly<Record<string, string>>;
     }
   /** The path of a Unix socket, and the group whose members may connect to it. */
   | { readonly kind: 'socket'; readonly path: string; readonly group?: string };
@@ -40,6 +42,8 @@ export interface ProgramLinkPorts {
   onCloseRequest?(): void;
   /** Why the member is closing the body, if the program must tell that from an ordinary stop. */
   endReason?(): EndReason | undefined;
+  /** Replaces the link that the connection describes. */
+  openLink?(listener: ProgramLinkListener): ProgramLink;
 }
 
 export interface ProgramLinkListener {

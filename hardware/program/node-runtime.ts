@@ -47,23 +47,39 @@ export function runtimeEnvironment(): NodeJS.ProcessEnv {
   const { PATH = '', NODE_OPTIONS = '' } = process.env;
   return {
     PATH: [dirname(process.execPath), PATH].join(delimiter),
-    NODE_OPTIONS:
-      `${NODE_OPTIONS} --import=data:text/javascript,${encodeURIComponent(resolverSource())}`.trim(),
+    NODE_OPTIONS: `${NODE_OPTIONS} --import=${resolverUrl()}`.trim(),
     ROOST_STARTED_BY: 'program',
   };
 }
 
-/** The project's own johnny-five takes precedence. Its own serialport gets the fix that Roost's has. */
+/** A module that makes the package `roost` available to all that are imported after it. */
+export function resolverUrl(): string {
+  return `data:text/javascript,${encodeURIComponent(resolverSource())}`;
+}
+
+/**
+ * The project's own johnny-five takes precedence. Its own serialport gets the fix that Roost's has.
+ * On the floor, `NAME.floor.ts` replaces `NAME.ts`.
+ */
 function resolverSource(): string {
-  return `import module from 'node:module';
+  return `import { existsSync } from 'node:fs';
+import module from 'node:module';
+const library = ${JSON.stringify(LIBRARY_URL.href)};
 const supplied = (url) => ({ url, shortCircuit: true });
+const onFloor = (found, parent) => {
+  const url = found.url.replace(/\\.[cm]?[jt]s$/, '.floor$&');
+  return url.startsWith('file:') && url !== parent && existsSync(new URL(url)) ? { ...found, url } : found;
+};
 module.registerHooks({
   resolve(name, context, next) {
-    if (name === 'roost') return supplied(${JSON.stringify(LIBRARY_URL.href)});
+    if (name === 'roost') return supplied(library);
+    if (name === 'roost/floor' || name === 'roost/testing')
+      return supplied(library.replace(/index(?=\\.\\w+$)/, name.slice(6)));
     if (name === './poller' && context.parentURL?.includes('/@serialport/bindings-cpp/'))
       queueMicrotask(() => (${wakeOnEvents})(module.createRequire(context.parentURL)('./poller.js').Poller.prototype));
     try {
-      return next(name, context);
+      const found = next(name, context);
+      return process.env.FLOOR_SOCKET ? onFloor(found, context.parentURL) : found;
     } catch (error) {
       if (name !== 'johnny-five') throw error;
       return supplied(${JSON.stringify(JOHNNY_FIVE_URL.href)});

@@ -21,11 +21,11 @@ import type {
 import { StderrLog } from './stderr-log.ts';
 
 const MAX_NAME_CHARACTERS = 60;
-const RETRY_POLICY = { maxDelayMs: 60_000, settledMs: 10_000 };
+export const RETRY_POLICY = { maxDelayMs: 60_000, settledMs: 10_000 };
 /** Time for the program to stop its motors and exit after its input has closed. */
 const END_WITHIN_MS = 2000;
 /** A program that waits for a stalled SD card recovers. Its member has a fault meanwhile. */
-const KILL_AFTER_MS = 8000;
+export const KILL_AFTER_MS = 8000;
 
 export class ProcessLink implements ProgramLink {
   readonly waitsFor: string;
@@ -50,7 +50,7 @@ export class ProcessLink implements ProgramLink {
     this.listener = listener;
     this.waitsFor = `${this.name} has not responded yet`;
     this.retry = new Retry(ports.clock, ports.makeTimer, () => this.start(), RETRY_POLICY);
-    this.killTimer = ports.makeTimer(() => this.kill());
+    this.killTimer = ports.makeTimer(() => this.signal('SIGKILL'));
     this.stderr = new StderrLog(ports);
     // Deferred: the listener may not be ready before this returns.
     this.retry.scheduleNow();
@@ -90,6 +90,11 @@ export class ProcessLink implements ProgramLink {
     this.stderr.close();
   }
 
+  /** Signals the program and its children. */
+  signal(name: NodeJS.Signals): void {
+    if (this.child !== null) signalGroup(this.child, name);
+  }
+
   private get name(): string {
     const { name, program } = this.command;
     const line = program.join(' ');
@@ -115,7 +120,7 @@ export class ProcessLink implements ProgramLink {
     child.once('error', (error: NodeJS.ErrnoException) => this.ended(child, this.whyNot(error)));
     child.once('exit', (code, signal) => {
       // The program's children must not keep driving, or hold its output open.
-      killGroup(child);
+      signalGroup(child, 'SIGKILL');
       const how = signal === null ? `exit code ${code}` : `signal ${signal}`;
       const why = this.hasHung ? 'stopped responding and was killed' : `exited (${how})`;
       void Promise.all(backlogs.map((drain) => drain())).then(() => {
@@ -152,16 +157,12 @@ export class ProcessLink implements ProgramLink {
       return `${file} not found (working directory: ${this.command.folder}); correct the program setting in the swarm file`;
     return `cannot start ${this.name}: ${message}`;
   }
-
-  private kill(): void {
-    if (this.child !== null) killGroup(this.child);
-  }
 }
 
-function killGroup({ pid }: Child): void {
+function signalGroup({ pid }: Child, name: NodeJS.Signals): void {
   if (pid === undefined) return;
   try {
-    process.kill(-pid, 'SIGKILL');
+    process.kill(-pid, name);
   } catch {
     // The whole group has already exited.
   }

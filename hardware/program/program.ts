@@ -210,6 +210,7 @@ async function openProgramLink(
   ports: ProgramLinkPorts,
   listener: ProgramLinkListener,
 ): Promise<ProgramLink> {
+  if (ports.openLink) return ports.openLink(listener);
   return connection.kind === 'program'
     ? new ProcessLink(connection, ports, listener)
     : await SocketLink.open(connection.path, ports, listener, connection.group);

@@ -34,6 +34,7 @@ import type { Observer } from '../world/observer.ts';
 import { finalizeHash, mixHash } from '../world/random-stream.ts';
 import type { Schedule } from '../world/schedule.ts';
 import { Swarm } from '../world/swarm.ts';
+import type { SwarmOptions } from '../world/swarm-options.ts';
 import { Tally } from './tally.ts';
 
 /** The options of a run that are not part of its scenario. */
@@ -79,26 +80,11 @@ export function makeZone(
   const seed = number === 0 ? given.seed : finalizeHash(mixHash(given.seed, number));
   const scenario = withRandomBatteries(withDrawnFaults(given, seed), seed);
   const log = options.onDecision ?? null;
-  const frameFaults = scenario.script.filter(isFrameFault);
-  const ledger = new DecisionLedger({
-    seed,
-    names: scenario.roster ? memberIds(scenario.roster) : idsByRosterIndex(scenario),
-    script: frameFaults,
-    log,
-  });
-  const swarm = new Swarm(schedule, options.crypto, ledger, {
-    ...scenario,
-    seed,
-    zone: scenario.zone ?? `z${number + 1}`,
-    radio: linkOf(scenario.radio, scenario),
-    links: scenario.links?.map((radio) => linkOf(radio, scenario)) ?? [],
-    timing: timingNumbers(scenario),
-    imperfectBodies: hasImperfectBodies(scenario),
-    diskMs: DISK_MS,
-    traceFrames: options.traceFrames ?? false,
-    version: options.version ?? 'unknown',
-    makeBody: null,
-  });
+  const { swarm, ledger } = makeSwarm(
+    schedule,
+    { ...scenario, seed, zone: scenario.zone ?? `z${number + 1}` },
+    options,
+  );
   applyTopology(swarm, scenario);
   const bound = timingNumbers(scenario).drift;
   const checks = installChecks(swarm, {
@@ -121,11 +107,38 @@ export function makeZone(
     // A member without its disk reuses boot numbers, and therefore frame names.
     onSay: (host, _message, _frame, bytes) => host.disk.lost && ledger.sendAgain(bytes),
   });
-  const script = injectFaults(zone, ledger, scenario, frameFaults, log);
+  const script = injectFaults(zone, ledger, scenario, log);
   const { slotMs, beatMs } = timingNumbers(scenario);
   // Identical robots start one by one, so the first storm hits during slot allocation.
   swarm.startAll(scenario.anonymous ? SWITCHING_ON_BEATS * beatMs : 2 * slotMs);
   return { ...zone, played: { ...scenario, seed, script } };
+}
+
+/** The members and their radios, without checks or faults. None of them has started yet. */
+export function makeSwarm(
+  schedule: Schedule,
+  scenario: Scenario,
+  options: RunOptions & Partial<Pick<SwarmOptions, 'makeBody'>>,
+): { swarm: Swarm; ledger: DecisionLedger } {
+  const ledger = new DecisionLedger({
+    seed: scenario.seed,
+    names: scenario.roster ? memberIds(scenario.roster) : idsByRosterIndex(scenario),
+    script: scenario.script.filter(isFrameFault),
+    log: options.onDecision ?? null,
+  });
+  const swarm = new Swarm(schedule, options.crypto, ledger, {
+    ...scenario,
+    zone: scenario.zone!,
+    radio: linkOf(scenario.radio, scenario),
+    links: scenario.links?.map((radio) => linkOf(radio, scenario)) ?? [],
+    timing: timingNumbers(scenario),
+    imperfectBodies: hasImperfectBodies(scenario),
+    diskMs: DISK_MS,
+    traceFrames: options.traceFrames ?? false,
+    version: options.version ?? 'unknown',
+    makeBody: options.makeBody ?? null,
+  });
+  return { swarm, ledger };
 }
 
 /** A link of the same kind as the radio has the same stalls, at other times. */
@@ -140,13 +153,12 @@ function injectFaults(
   { swarm, checks }: Pick<Zone, 'swarm' | 'checks'>,
   ledger: DecisionLedger,
   scenario: Scenario,
-  frameFaults: readonly FrameFaultEvent[],
   log: ((event: ScenarioEvent) => void) | null,
 ): readonly ScenarioEvent[] {
   const injector = new FaultInjector(swarm, {
     records: needsRecorder(scenario),
     sendAgain: (bytes) => ledger.sendAgain(bytes),
-    clearAir: clearAirFor(frameFaults),
+    clearAir: clearAirFor(scenario.script.filter(isFrameFault)),
     log,
   });
   for (const event of scenario.script) if (!isFrameFault(event)) injector.schedule(event);

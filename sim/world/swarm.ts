@@ -135,7 +135,7 @@ export class Swarm implements HostEnvironment {
     this.hosts = Array.from({ length: members }, (_, self) => {
       const roster = self < memberCount(first) ? first : this.roster;
       const leaveMs = this.profiles.get(self)?.leaveMs ?? options.leaveMs;
-      const undockMs = options.makeBody ? 0 : undockMsOf(speed, corridors, leaveMs);
+      const undockMs = options.makeBody ? (leaveMs ?? 0) : undockMsOf(speed, corridors, leaveMs);
       const config = { roster, timing, self, maxOvertakes, undockMs };
       const rate = 1 + random.between(-drift, drift);
       return new Host(this, config, rate, random.between(0, 1e6));
@@ -445,6 +445,11 @@ export class Swarm implements HostEnvironment {
       this.checkFit(host, host.body.onPad);
       for (const observer of this.observerIndex.of('onDock')) observer.onDock(host);
     } else for (const observer of this.observerIndex.of('onUndock')) observer.onUndock(host);
+    this.senseContacts();
+  }
+
+  /** Tells each pad's controller if its contacts have opened or closed. */
+  senseContacts(): void {
     this.roster.pads.forEach((_, pad) => {
       const contact = this.robots.some((robot) => robot.body?.onPad === pad);
       if (contact === this.contacts[pad]) return;
