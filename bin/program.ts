@@ -38,6 +38,7 @@ import { addRevokeCommand, addRotateCommand } from '../tools/rotate/options.ts';
 import { addSchemaCommand } from '../tools/schema/options.ts';
 import { addShutdownCommand } from '../tools/shutdown/options.ts';
 import { addSimCommand } from '../tools/sim/options.ts';
+import { addTestCommand } from '../tools/test/options.ts';
 import { addTopCommand } from '../tools/top/options.ts';
 import { addUpCommand } from '../tools/up/options.ts';
 import { addUpdateVerifyCommand } from '../tools/update-verify/options.ts';
@@ -56,6 +57,7 @@ const COMMANDS: Readonly<Record<string, readonly ((program: Command) => void)[]>
   'Set up and update a swarm:': [
     addInitCommand,
     addCheckCommand,
+    addTestCommand,
     addFlashCommand,
     addBenchCommand,
     addUpCommand,

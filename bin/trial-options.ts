@@ -6,7 +6,18 @@ import { OPERATOR_VERBS } from '../src/roles/member/orders.ts';
 import { EXIT, ExitError, usageError } from '../tools/cli/errors.ts';
 
 /** These send no command to a swarm. Every other command with the swarm options is guarded. */
-const UNGUARDED = ['board', 'check', 'doctor', 'ether', 'pad', 'plan', 'robot', 'sim', 'up'];
+const UNGUARDED = [
+  'board',
+  'check',
+  'doctor',
+  'ether',
+  'pad',
+  'plan',
+  'robot',
+  'sim',
+  'test',
+  'up',
+];
 /** The others would also use the real swarm's files, boards or notifications. */
 const FOR_TRIAL: readonly string[] = [...OPERATOR_VERBS, 'acknowledge', 'shutdown', 'top'];
 const TIMEOUT_MS = 10_000;

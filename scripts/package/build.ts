@@ -10,4 +10,4 @@ const OUT = join(CHECKOUT, 'dist');
 
 await rm(OUT, { recursive: true, force: true });
 const [types] = await Promise.all([packageTypes(), writeDist(OUT)]);
-await writeFile(join(OUT, 'lib/index.d.ts'), types);
+for (const [name, text] of Object.entries(types)) await writeFile(join(OUT, 'lib', name), text);

@@ -10,6 +10,11 @@ export const NPM: BundleKind = {
   entryPoints: {
     roost: 'bin/member-main.ts',
     worker: 'tools/sim/worker.ts',
+    'test-worker': 'tools/test/worker.ts',
+    'program-thread': 'sim/testing/thread/main.ts',
+    floor: 'bin/floor.ts',
+    testing: 'bin/testing.ts',
+    supply: 'bin/supply.ts',
   },
   replaced: { 'tools/release/build/prebuilt.ts': 'scripts/package/prebuilt.ts' },
   assets: [

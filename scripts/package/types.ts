@@ -1,4 +1,4 @@
-/** Bundles the declarations of bin/index.ts and their dependencies into one file. */
+/** Bundles the declarations of each of the package's modules, with their dependencies, into one file. */
 
 import { execFile } from 'node:child_process';
 import { mkdtemp, rm } from 'node:fs/promises';
@@ -7,8 +7,10 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { CHECKOUT } from '../../tools/release/build/checkout.ts';
 
-/** The text of index.d.ts. */
-export async function packageTypes(): Promise<string> {
+const MODULES = ['index', 'floor', 'testing'];
+
+/** The texts by file name, such as index.d.ts. */
+export async function packageTypes(): Promise<Record<string, string>> {
   // The compiler writes one file for each source.
   const separate = await mkdtemp(join(tmpdir(), 'roost-types-'));
   const compiler = join(CHECKOUT, 'node_modules/typescript/bin/tsc');
@@ -29,13 +31,15 @@ export async function packageTypes(): Promise<string> {
       import('rolldown'),
       import('rolldown-plugin-dts'),
     ]);
-    const build = await rolldown({
-      input: join(separate, 'bin/index.d.ts'),
-      plugins: [dts({ dtsOnly: true, generator: 'oxc', tsconfig: false })],
-    });
-    const { output } = await build.generate();
-    await build.close();
-    return output[0].code;
+    const texts: Record<string, string> = {};
+    for (const name of MODULES.map((module) => `${module}.d.ts`)) {
+      await using build = await rolldown({
+        input: join(separate, 'bin', name),
+        plugins: [dts({ dtsOnly: true, generator: 'oxc', tsconfig: false })],
+      });
+      texts[name] = (await build.generate()).output[0].code;
+    }
+    return texts;
   } finally {
     await rm(separate, { recursive: true, force: true });
   }

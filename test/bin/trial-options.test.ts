@@ -22,7 +22,7 @@ test('only commands that send no command to a swarm are unguarded', () => {
     .map((command) => command.name())
     .filter((name) => !GUARDED.some((command) => command.name() === name));
   expect(unguarded.sort().join(' ')).toBe(
-    'board check doctor ether init pad plan robot sim up update-verify',
+    'board check doctor ether init pad plan robot sim test up update-verify',
   );
 });
 

@@ -55,7 +55,7 @@ export async function recordUpdateCheck({ checkout, out }: Recording): Promise<v
 
 export async function recordTypes({ checkout, out }: Recording): Promise<void> {
   const { packageTypes } = await import(join(checkout, 'scripts/package/types.ts'));
-  writeFileSync(join(out, 'index.d.ts.br'), packed(await packageTypes()));
+  writeFileSync(join(out, 'index.d.ts.br'), packed((await packageTypes())['index.d.ts']));
 }
 
 /** What each program that existed at the time gets from the release in a day. */

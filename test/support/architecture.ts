@@ -54,6 +54,10 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
   },
   // Scenario files use the same YAML reader as swarm.yaml.
   'sim/file': { ...part, imports: [...SRC, 'hardware/board', 'firmware', 'sim'] },
+  // An owner's program runs with the real library, and a member's real links to it.
+  'sim/index.ts': { ...part, imports: ['sim', 'sim/floor', 'sim/testing'] },
+  'sim/floor': { ...part, imports: [...SRC, 'hardware', 'firmware', 'sim'] },
+  'sim/testing': { ...part, imports: [...SRC, 'hardware', 'firmware', 'sim'] },
   // The trace viewer, shared by simulator reports and the monitor page.
   'monitor/viewer': { ...part, packages: ['preact', 'preact/hooks'], imports: SRC },
   // The state of a swarm: computed in the monitor and the terminal, displayed in the browser.

@@ -6,7 +6,7 @@ import { type Command, Help } from 'commander';
 
 const COMMON_COMMANDS: readonly string[] = [
   ...['top', 'logs', 'charge', 'release', 'hold', 'park', 'disable', 'resume', 'doctor'],
-  ...['init', 'check', 'flash', 'bench'],
+  ...['init', 'check', 'test', 'flash', 'bench'],
   ...['demo', 'plan', 'sim'],
 ];
 

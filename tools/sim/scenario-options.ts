@@ -137,7 +137,7 @@ export function addScenarioOptions(command: Command): Command {
     );
 }
 
-function seedRange(text: string): SeedRange {
+export function seedRange(text: string): SeedRange {
   const hint = `Use the first and the last seed, such as 1..100 for 100 runs. The highest seed is ${LIMITS.seed}.`;
   const match = /^(\d{1,10})\.\.(\d{1,10})$/.exec(text);
   const [from, to] = [Number(match?.[1]), Number(match?.[2])];
