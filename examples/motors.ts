@@ -1,61 +1,54 @@
 /**
- * A simulated robot that runs faster than real time. Replace it with your hardware. Pass `signal`
- * to everything that you await, so that Roost can interrupt it.
+ * The functions that Roost calls. They reach the robot only through hardware.ts, so that `roost test`
+ * can run them. Pass `signal` to everything that you await, so that Roost can interrupt it.
  */
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Motion } from 'roost';
+import * as hardware from './hardware.ts';
 
-/** Delete this when the motors are real, so that Roost saves what it learns about the battery. */
-export const SIMULATED = true;
+export { battery, SIMULATED, stop } from './hardware.ts';
 
-const TRIP_MS = 500;
-const PERCENT_PER_SECOND = { charging: 20, working: -2, resting: -0.2 };
-let state: keyof typeof PERCENT_PER_SECOND = 'resting';
-let charge = 50;
-let sinceMs = performance.now();
+/** A move that takes longer has failed. */
+const LIMIT_MS = 60_000;
 
 /** Returns when the robot is docked. Like the other moves, it returns false or throws if it fails. */
-export async function driveTo(_pad: string, { signal }: Motion): Promise<void> {
-  await sleep(TRIP_MS, undefined, { signal });
-  state = 'charging';
+export async function driveTo(pad: string, { signal }: Motion): Promise<boolean> {
+  return driveUntil(() => hardware.driveTo(pad), isDocked, signal);
 }
 
-/** Returns when the robot is clear of the pad, from wherever it was. */
-export async function backOff({ signal }: Partial<Motion> = {}): Promise<void> {
-  state = 'resting';
-  await sleep(TRIP_MS, undefined, { signal });
+/** Returns when the robot is clear of the pad and its lane, from wherever it was. */
+export async function backOff({ signal }: Motion): Promise<boolean> {
+  return driveUntil(hardware.driveHome, hardware.isClearOfDocks, signal);
 }
 
-/**
- * Returns whether the robot is on the contacts. Read a real sensor here, or Roost may send another
- * robot onto one that was switched on at the pad.
- */
-export function isDocked(): boolean {
-  return state === 'charging';
+/** Without this, Roost may send another robot onto one that was switched on at the pad. */
+export async function isDocked(): Promise<boolean> {
+  return hardware.isOnContacts();
 }
 
 /** Returns when the robot is at a resting place, outside every lane. */
-export async function makeWay(_pad: string, { signal }: Motion): Promise<void> {
-  await sleep(TRIP_MS, undefined, { signal });
+export async function makeWay(_pad: string, { signal }: Motion): Promise<boolean> {
+  return driveUntil(hardware.driveHome, hardware.isHome, signal);
 }
 
 /** Does the robot's job between charges. Roost calls it again if it returns. */
 export async function work({ signal }: Motion): Promise<void> {
-  state = 'working';
-  await sleep(60_000, undefined, { signal });
+  await hardware.startJob();
+  await sleep(1000, undefined, { signal });
 }
 
-/** Switches the motors off. */
-export function stop(): void {
-  if (state === 'working') state = 'resting';
-}
-
-/** Returns the battery level in percent. `percentOfVolts` from 'roost' converts a voltage. */
-export function battery(): number {
-  const nowMs = performance.now();
-  charge += (PERCENT_PER_SECOND[state] * (nowMs - sinceMs)) / 1000;
-  charge = Math.min(100, Math.max(0, charge));
-  sinceMs = nowMs;
-  return charge;
+/** Repeats the command, because a motor controller's watchdog ends it after a pause. */
+async function driveUntil(
+  drive: () => unknown,
+  isThere: () => boolean | Promise<boolean>,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const endMs = performance.now() + LIMIT_MS;
+  while (!(await isThere()) && performance.now() < endMs) {
+    await drive();
+    await sleep(50, undefined, { signal });
+  }
+  await hardware.stop();
+  return isThere();
 }

@@ -1,4 +1,4 @@
-"""The motors and sensors of a robot in `roost demo --floor` (docs/reference/floor.md)."""
+"""The motors and sensors of a robot on the simulated floor (docs/reference/floor.md)."""
 
 from __future__ import annotations
 
@@ -10,20 +10,23 @@ import sys
 import threading
 from typing import Any, NamedTuple
 
-RADIUS = 0.12
-
 
 class Readings(NamedTuple):
     pose: tuple[float, float, float]  # x and y in meters, and the heading in radians
     ranges: list[float]  # meters from the hull, counterclockwise from the front
     pad: str | None  # the dock whose contacts are closed
-    battery: float
+    battery: float | None
     charging: bool
 
 
 def drive(speed: float, turn: float) -> None:
     """Keep driving at this speed in m/s, and turning left at this rate in rad/s."""
     _ask({"drive": [float(speed), float(turn)]})
+
+
+def go_to(goal: tuple[float, float] | str) -> None:
+    """Keep navigating to a place, or onto the pad with this ID, until the next command."""
+    _ask({"goTo": goal})
 
 
 def sense() -> Readings:
@@ -44,12 +47,14 @@ def _ask(request: dict[str, object]) -> Any:
 
 
 if "FLOOR_SOCKET" not in os.environ:
-    sys.exit('roost_floor needs a floor; run: roost demo --floor --program "python3 FILE"')
+    sys.exit("roost_floor works only under roost test and roost demo --floor")
 _numbers = itertools.count()
 _lock, _socket = threading.RLock(), socket.socket(socket.AF_UNIX)
 _socket.connect(os.environ["FLOOR_SOCKET"])
 _replies = _socket.makefile("rb")
 _plan = json.loads(_replies.readline())
 
+RADIUS: float = _plan["radius"]
+PADS: dict[str, dict[str, list[float]]] = _plan["pads"]  # the place and laneEnd of each pad
 DOCKS: dict[str, float] = _plan["docks"]  # the x coordinate of each dock, on the wall at y = 0
 HOME: tuple[float, float] = tuple(_plan["home"])  # a resting place for this robot alone

@@ -74,7 +74,7 @@ def stop() -> None:
     base.drive(0, 0)
 
 
-def battery() -> float:
+def battery() -> float | None:
     return base.sense().battery
 
 

@@ -168,13 +168,15 @@ function safeSpeed(now: base.Readings): number {
 /** How far the robot can drive in this direction before an obstacle is within `gap`. */
 function freeDistance({ ranges }: base.Readings, angle: number, gap: number): number {
   const width = RADIUS + gap;
-  const limits = ranges.map((range, index) => {
+  let free = Number.POSITIVE_INFINITY;
+  for (let index = 0; index < ranges.length; index += 1) {
     const bearing = (2 * Math.PI * index) / ranges.length - angle;
-    const [ahead, aside] = [Math.cos, Math.sin].map((part) => (RADIUS + range) * part(bearing));
-    const isInPath = ahead! > 0.01 && Math.abs(aside!) < width;
-    return isInPath ? ahead! - Math.sqrt(width ** 2 - aside! ** 2) : Number.POSITIVE_INFINITY;
-  });
-  return Math.min(...limits);
+    const ahead = (RADIUS + ranges[index]!) * Math.cos(bearing);
+    const aside = (RADIUS + ranges[index]!) * Math.sin(bearing);
+    if (ahead > 0.01 && Math.abs(aside) < width)
+      free = Math.min(free, ahead - Math.sqrt(width ** 2 - aside ** 2));
+  }
+  return free;
 }
 
 function angleTo(now: base.Readings, heading: number): number {

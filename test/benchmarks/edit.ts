@@ -78,7 +78,10 @@ async function installBothLanguages(site: Site): Promise<void> {
   );
   site.editSwarmFile(/(?<=id: r2.*)python3, \.\/drive\.py/, 'node, ./rover.ts');
   site.append('motors.py', '\n\ndef battery():\n    return 80\n');
-  site.write('motors.ts', site.read('motors.ts').replace('return charge;', 'return 80;'));
+  site.write(
+    'hardware.ts',
+    site.read('hardware.ts').replace('return advance().charge;', 'return 80;'),
+  );
   site.append('motors.ts', "import 'johnny-five';\n");
   await site.run('roost flash --all');
 }

@@ -179,7 +179,7 @@ function newSwarm(
     (rest.robots > ROVER_LIMITS.robots || rest.pads > ROVER_LIMITS.pads)
   )
     warn(
-      `the tape in ${own.motors} leads ${ROVER_LIMITS.robots} robots to one dock; for more, add your own navigation`,
+      `the tape in ${own.hardware} leads ${ROVER_LIMITS.robots} robots to one dock; for more, add your own navigation`,
     );
   if (mosquitto !== null) addBroker({ zones: [config], folder: mosquitto, url: null });
   if (hasHub) process.stdout.write(hubSteps(swarmFile, options, topic));
@@ -291,7 +291,7 @@ function programSteps(
   const config = onFile(swarmFile);
   const url = radio === 'udp' ? broker : radio === 'mqtt' ? (broker ?? LOCAL_BROKER) : null;
   const isLocal = url !== null && /^(?:localhost|127\.|\[::1\])/.test(new URL(url).hostname);
-  const { main, motors, isSimulated } = own;
+  const { main, hardware, isSimulated } = own;
   const hasSimulatedPeers = speed !== undefined && robots > 1;
   const edits = [
     ...(isLocal ? ['localhost in the swarm file with a broker that the robot can reach'] : []),
@@ -299,12 +299,13 @@ function programSteps(
   ];
   return withInvokedCommand(
     [
-      `${main} controls ${hasSimulatedPeers ? 'r1' : 'every robot'}. ${isSimulated ? `The hardware is simulated until you add your code to ${motors}.` : roverNote(own)}`,
+      `${main} controls ${hasSimulatedPeers ? 'r1' : 'every robot'}. ${isSimulated ? `The hardware is simulated until you add your code to ${hardware}.` : roverNote(own)}`,
       ...(hasSimulatedPeers
         ? ['The other robots do not run the program, because --speed makes them simulated.']
         : []),
       'Next, validate the swarm file and test the program:',
       `  roost check${config}`,
+      `  roost test${config}`,
       `  roost bench r1 --check${config}`,
       ...(isSimulated ? ['Run the swarm on this machine:', `  roost up${config}`] : []),
       ...simulationStep(config),

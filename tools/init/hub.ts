@@ -59,7 +59,7 @@ export function hubSteps(
     [
       'Back up this directory, because it holds the keys and passwords.',
       ...(own?.isSimulated
-        ? [`The robots are simulated until you add your code to ${own.motors}.`]
+        ? [`The robots are simulated until you add your code to ${own.hardware}.`]
         : []),
       ...(own && !own.isSimulated ? [roverNote(own)] : []),
       ...(hasBoardFiles(board) ? ["Describe each member's wiring in the boards directory."] : []),

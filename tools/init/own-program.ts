@@ -1,8 +1,9 @@
 /** The starting points for a user's own robot program, which `roost init` writes. */
 
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
-import { join, relative, sep } from 'node:path';
+import { basename, join, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { quoted } from '../../firmware/index.ts';
 import { LIBRARY_URL } from '../../hardware/program/node-runtime.ts';
 import { isObject, parseJson } from '../../src/common/json.ts';
 import { usageError } from '../cli/errors.ts';
@@ -11,12 +12,12 @@ export interface OwnProgram {
   /** The keys of a robot's `board`, without `leaveMs`. */
   readonly board: string;
   readonly main: string;
-  /** The file with the robot's functions, which the user edits. */
-  readonly motors: string;
   /** The functions move nothing. */
   readonly isSimulated: boolean;
-  /** The files in examples/ that become `main` and `motors`. */
-  readonly examples: readonly [main: string, motors: string];
+  /** The file with the hardware calls, which the user edits. */
+  readonly hardware: string;
+  /** The files in examples/ that are copied. */
+  readonly examples: readonly string[];
   /** Generated files by name, unless the folder has its own. Each function receives the folder. */
   readonly projectFiles: Readonly<Record<string, (folder: string) => string>>;
 }
@@ -30,9 +31,9 @@ interface ProgramChoice {
 const PYTHON: OwnProgram = {
   board: 'program: [python3, ./drive.py]',
   main: 'drive.py',
-  motors: 'motors.py',
   isSimulated: true,
-  examples: ['drive.py', 'motors.py'],
+  hardware: 'hardware.py',
+  examples: ['drive.py', 'motors.py', 'hardware.py', 'hardware_floor.py'],
   projectFiles: {},
 };
 
@@ -52,26 +53,40 @@ export function ownProgramOf({ board, isCommonJs }: ProgramChoice): OwnProgram |
   return {
     board: `program: [node, ./rover.${extension}]`,
     main: `rover.${extension}`,
-    motors: `motors.${extension}`,
     isSimulated,
-    examples: ['rover.ts', isSimulated ? 'motors.ts' : 'johnny-five/motors.ts'],
-    projectFiles: { 'package.json': () => packageJson(types), 'tsconfig.json': tsconfigJson },
+    hardware: `${isSimulated ? 'hardware' : 'motors'}.${extension}`,
+    examples: [
+      'rover.ts',
+      ...(isSimulated
+        ? ['motors.ts', 'hardware.ts', 'hardware.floor.ts']
+        : ['johnny-five/motors.ts', 'johnny-five/floor.yaml']),
+      'rover.test.ts',
+    ],
+    projectFiles: {
+      'package.json': (folder) => packageJson(types, folder),
+      'tsconfig.json': tsconfigJson,
+    },
   };
 }
 
-export function roverNote({ motors }: OwnProgram): string {
-  return `The rovers drive as soon as they start, so first match ${motors} to your wiring (docs/start/rover.md).`;
+export function roverNote({ hardware }: OwnProgram): string {
+  return `The rovers drive as soon as they start, so first match ${hardware} to your wiring (docs/start/rover.md).`;
 }
 
 export function programFilesOf(
-  { main, motors, examples, projectFiles }: OwnProgram,
+  { main, examples, projectFiles }: OwnProgram,
   folder: string,
 ): [name: string, text: () => string][] {
   const missing = Object.entries(projectFiles).filter(([name]) => !existsSync(join(folder, name)));
-  const read = (name: string): string => readFileSync(exampleFile(name), 'utf8');
+  const named = (text: string): string =>
+    main.endsWith('.mts')
+      ? text.replace(/\b(rover|motors|hardware|floor|test)\.ts\b/g, '$1.mts')
+      : text;
   return [
-    [main, () => read(examples[0]).replaceAll('motors.ts', motors)],
-    [motors, () => read(examples[1])],
+    ...examples.map((name): [string, () => string] => [
+      named(basename(name)),
+      () => named(readFileSync(exampleFile(name), 'utf8')),
+    ]),
     ...missing.map(([name, text]): [string, () => string] => [name, () => text(folder)]),
   ];
 }
@@ -89,23 +104,25 @@ export function isCommonJsProject(folder: string): boolean {
 }
 
 /** Neither Roost nor johnny-five is a dependency: whatever starts the program provides them. */
-function packageJson(types: object): string {
+function packageJson(types: object, folder: string): string {
+  const supply = libraryPath(LIBRARY_URL.href.replace(/index(?=\.\w+$)/, 'supply'), folder);
   return json({
     private: true,
     type: 'module',
-    scripts: { check: 'tsc' },
+    scripts: { check: 'tsc', test: `node --import ${quoted(supply)} --test` },
     devDependencies: { ...types, '@types/node': '^26.0.0', typescript: '>=5.8.0' },
   });
 }
 
 /** Accepts only what Node.js runs without a build step. Roost's types are this installation's. */
 function tsconfigJson(folder: string): string {
-  const pathOf = (url: string): string => {
-    const path = relative(realpathSync(folder), fileURLToPath(new URL(url, LIBRARY_URL)));
-    return `./${path.replaceAll(sep, '/')}`.replace(/^\.\/(?=\.\.\/)/, '');
-  };
+  const pathOf = (url: string): string => libraryPath(url, folder);
+  const paths = (extension: string) => ({
+    roost: [pathOf(`index.${extension}`)],
+    'roost/*': [pathOf(`*.${extension}`)],
+  });
   const options = {
-    target: 'es2024',
+    target: 'esnext',
     module: 'nodenext',
     types: ['node'],
     strict: true,
@@ -117,11 +134,11 @@ function tsconfigJson(folder: string): string {
   };
   // The compiler finds the package's index.d.ts under the name index.js.
   if (!LIBRARY_URL.pathname.endsWith('.ts'))
-    return json({ compilerOptions: { ...options, paths: { roost: [pathOf('index.js')] } } });
+    return json({ compilerOptions: { ...options, paths: paths('js') } });
   // A checkout has no bundled declarations, so its sources are compiled, with their own settings.
   return json({
     extends: pathOf('../tsconfig.base.json'),
-    compilerOptions: { ...options, allowJs: true, paths: { roost: [pathOf('index.ts')] } },
+    compilerOptions: { ...options, allowJs: true, paths: paths('ts') },
     include: [
       '**/*.ts',
       '**/*.mts',
@@ -129,6 +146,12 @@ function tsconfigJson(folder: string): string {
       `${pathOf('../firmware/radio')}/*-transport.ts`,
     ],
   });
+}
+
+/** The relative path from `folder` to a file beside the library. */
+function libraryPath(url: string, folder: string): string {
+  const path = relative(realpathSync(folder), fileURLToPath(new URL(url, LIBRARY_URL)));
+  return `./${path.replaceAll(sep, '/')}`.replace(/^\.\/(?=\.\.\/)/, '');
 }
 
 function json(value: object): string {

@@ -71,7 +71,8 @@ test.each([
     });
     const program = programOf(loadSwarm(join(cwd, 'swarm.yaml')), 'r1');
     const files = program.files.map(({ path }) => path);
-    expect(files).toEqual([`motors.${extension}`, 'package.json', `rover.${extension}`]);
+    const own = board === 'typescript' ? ['hardware.ts'] : [];
+    expect(files).toEqual([...own, `motors.${extension}`, 'package.json', `rover.${extension}`]);
   },
 );
 

@@ -9,7 +9,7 @@ import { stays, type TraceLine } from './judge.ts';
 import { steppedBoard } from './stepped-robot.ts';
 import { withSwarm } from './swarm.ts';
 
-const MOTORS = join(import.meta.dirname, '../../../examples/motors.py');
+const MOTORS = join(import.meta.dirname, '../../released/programs/generated/motors.py');
 const PROGRAM = join(import.meta.dirname, 'own/job_file.py');
 
 const is = (id: string, event: string) => (line: TraceLine) =>

@@ -25,9 +25,8 @@ async function init(swarm: Swarm): Promise<void> {
 
 /** The example's battery fills in seconds. This one takes a minute, and hardly drains. */
 function slowDownBattery(folder: string, percent: number): void {
-  const file = join(folder, 'motors.py');
+  const file = join(folder, 'hardware.py');
   const changes = [
-    ['import time', 'import os\nimport time'],
     ['50.0, time', `${percent}.0, time`],
     ['20 if at == 1.0 else -2', '1 if at == 1.0 else -0.01'],
     ['min(100.0,', `min(85.0 if os.path.exists("${UNFINISHED}") else 100.0,`],

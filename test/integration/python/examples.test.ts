@@ -1,8 +1,8 @@
-/** The examples pass `roost bench --check`, also when mixed with the files of earlier releases. */
+/** The examples pass `roost bench --check`. */
 
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, type TestContext, test } from 'vitest';
 import { LINE_WORDING, MISTAKES, WARNINGS } from '../../../tools/bench/trial/wording.ts';
 import { roost } from '../../bin/run-roost.ts';
 import { scratchFolder } from '../../support/scratch.ts';
@@ -13,19 +13,31 @@ const CHECK = ['bench', 'r1', '--check', '--without-turn', 'r1'];
 const read = (path: string) => readFileSync(join(ROOT, path), 'utf8');
 const RELEASED = 'test/released/programs/generated';
 
+function sampleRobot(context: TestContext, hardware = read('examples/hardware.py'), code = '') {
+  const robot = new PythonProgram(context, read('examples/motors.py') + code);
+  robot.write('hardware.py', hardware);
+  return robot;
+}
+
 const GPIOZERO = `
-import motors
+import hardware
 class Motor:
-    def __init__(self, *pins): self.stop = motors.stop
-    def forward(self, speed): motors.drive_to("")
-    def backward(self, speed): motors.back_off()
-class Button(Motor): is_pressed = property(lambda _: motors.place() == "docked")
+    def __init__(self, *pins): self.stop = hardware.stop
+    def forward(self, speed): hardware.drive_to("")
+    def backward(self, speed): hardware.drive_home()
+class Button(Motor): is_pressed = property(lambda _: hardware.is_on_contacts())
 class MCP3008(Motor): voltage = 2.5
 `;
 
 test.concurrent.for<[string, Record<string, string>]>([
   ['the generated files', {}],
-  ['an earlier drive.py', { 'drive.py': read(`${RELEASED}/drive.py`).replace(': 900', ': 9000') }],
+  [
+    'the files of an earlier release',
+    {
+      'drive.py': read(`${RELEASED}/drive.py`).replace(': 900', ': 9000'),
+      'motors.py': read(`${RELEASED}/motors.py`),
+    },
+  ],
   ['jobs.py', { 'drive.py': read('examples/jobs.py').replace('10, 20', '10, 0') }],
   ['minimal.py', { 'drive.py': read('examples/minimal.py'), 'gpiozero.py': GPIOZERO }],
 ])('the bench accepts %s', async ([name, files]) => {
@@ -63,7 +75,7 @@ test('the bench names the line at which a cancellation cuts work()', async () =>
 });
 
 test('the sample robot continues to charge after its program restarts on the pad', async (context) => {
-  const robot = new PythonProgram(context, read('examples/motors.py')).start();
+  const robot = sampleRobot(context).start();
   await robot.dock();
   await robot.shows({ battery: 100 });
   await robot.kill();
@@ -79,8 +91,7 @@ test('the sample robot continues to charge after its program restarts on the pad
 test.for(['drive.py', 'minimal.py', 'jobs.py'])(
   '%s reports a robot that was put on the pad by hand',
   async (name, context) => {
-    const motors = `${read('examples/motors.py')}\nat = 1.0`;
-    const robot = new PythonProgram(context, motors);
+    const robot = sampleRobot(context, `${read('examples/hardware.py')}\nat = 1.0`);
     robot.write('drive.py', read(`examples/${name}`));
     robot.write('gpiozero.py', GPIOZERO);
     await robot.start().shows({ place: /./ });
@@ -88,9 +99,9 @@ test.for(['drive.py', 'minimal.py', 'jobs.py'])(
   },
 );
 
-test('a real robot that keeps the sample docked() docks, with an alarm', async (context) => {
-  const sample = read('examples/motors.py').replace(/^SIMULATED.*/m, '');
-  const robot = new PythonProgram(context, sample + BLOCKING).start();
+test('a real robot that keeps the simulated contacts docks, with an alarm', async (context) => {
+  const hardware = read('examples/hardware.py').replace('SIMULATED = True', 'SIMULATED = False');
+  const robot = sampleRobot(context, hardware, BLOCKING).start();
   await robot.dock();
   await robot.shows({ place: 'docked', alarm: /docked\(\).*NotImplementedError/, fault: null });
 });

@@ -22,8 +22,8 @@ def battery():
     global level, seen, readings
     with open("charged") as file: turns = len(file.readlines())
     if level < 100:
-        level, seen = max(0, level - 12 * load * (turns - seen)), turns
-        readings += place() == "docked" and os.path.exists("power")
+        level, seen = max(0, level - 12 * hardware.load * (turns - seen)), turns
+        readings += docked() and os.path.exists("power")
         if level == 0: note("empty")
         elif readings >= 20: level = 100; note("charged")
     return level
@@ -42,7 +42,11 @@ async function init(swarm: Swarm, code: string) {
 
 test.concurrent.for([
   { title: 'all survive', code: '', runsEmpty: false },
-  { title: 'do not survive without resting', code: 'RESTING = ACTIVE', runsEmpty: true },
+  {
+    title: 'do not survive without resting',
+    code: 'hardware.RESTING = hardware.ACTIVE',
+    runsEmpty: true,
+  },
 ])('four low robots on one pad $title', ({ code, runsEmpty }) =>
   withSwarm({ name: 'four-low', robots: 4 }, async (swarm) => {
     // Each robot works before it becomes low, so only `wait` can make it rest.
@@ -71,7 +75,7 @@ test.concurrent('an exception in dock() reaches roost logs, and the robot charge
 sound = dock
 def dock(pad):
     if os.path.exists("power"): return sound(pad)
-    note("power"); drive_to(pad); raise OSError(121, "Remote I/O error")`,
+    note("power"); hardware.drive_to(pad); raise OSError(121, "Remote I/O error")`,
     );
     const line = readFileSync(at('motors.py'), 'utf8').split('\n').length;
     const monitor = startRoost('monitor', ['monitor', '-c', swarm.file, '--http', '0']);

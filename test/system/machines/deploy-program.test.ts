@@ -188,6 +188,7 @@ test("a card holds the program, and no other member's secrets", async () => {
     'broker/ca.crt',
     'broker/passwords/r1.password',
     'drive.py',
+    'hardware.py',
     'member.env',
     'members.lock',
     'motors.py',

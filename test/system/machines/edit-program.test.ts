@@ -13,21 +13,18 @@ import { curlWith, expectHealthy, getJson, linksIn } from './site-monitor.ts';
 /** The level stays until a test changes it, and each move leaves a file. */
 const STEADY = `
 
-_data, _drive_to, _back_off = Path(os.environ["ROOST_DATA"]), drive_to, back_off
+import os, pathlib
+
+_data = pathlib.Path(os.environ["ROOST_DATA"])
+_drive_until, charging = drive_until, docked
 
 def battery():
     return 25 if (_data / "low").exists() else 80
 
-def charging():
-    return place() == "docked"
-
-def drive_to(pad):
-    (_data / f"move-{time.time()}").touch()
-    _drive_to(pad)
-
-def back_off():
-    (_data / f"move-{time.time()}").touch()
-    _back_off()
+def drive_until(drive, is_there):
+    if not is_there():
+        (_data / f"move-{time.time()}").touch()
+    return _drive_until(drive, is_there)
 `;
 
 const site = useSite('bookworm');

@@ -41,7 +41,8 @@ beforeAll(async () => {
       'robots: [{ id: r1, board: { program: [python3, ./drive.py] } }, { id: r2, board: virtual }]\n' +
       'pads: [{ id: p1, board: virtual }]\n',
   );
-  for (const name of ['drive.py', 'motors.py']) cpSync(join(EXAMPLES, name), join(scratch, name));
+  for (const name of ['drive.py', 'motors.py', 'hardware.py'])
+    cpSync(join(EXAMPLES, name), join(scratch, name));
   writeNewSecret(join(scratch, 'swarm.key'), newKeyText());
   await machine.boot();
   others = [
@@ -131,7 +132,7 @@ test('an update over MQTT is installed, and a build that exits is rolled back', 
 test('a changed program arrives, and a broken one is rolled back with its error', async () => {
   const image = ['--image', join(scratch, 'next')];
   const motors = join(scratch, 'motors.py');
-  const working = readFileSync(motors, 'utf8').replace('SPEED = 2.0', 'SPEED = 1.6');
+  const working = readFileSync(motors, 'utf8').replace('LIMIT_S = 60', 'LIMIT_S = 50');
   const deployed = () => machine.run('cat /etc/roost/motors.py');
   await poll('the update folder is clear', isClear);
   writeFileSync(motors, working);
@@ -139,7 +140,7 @@ test('a changed program arrives, and a broken one is rolled back with its error'
   expect(good.code, good.stderr).toBe(0);
   expect(good.document).toMatchObject({ verdict: 'good', bytes: Buffer.byteLength(working) });
   expect(good.document).not.toHaveProperty('outdated');
-  expect(await deployed()).toContain('SPEED = 1.6');
+  expect(await deployed()).toContain('LIMIT_S = 50');
 
   writeFileSync(motors, `import no_such_motor\n${working}`);
   const broken = await flash(...image);

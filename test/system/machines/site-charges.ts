@@ -25,7 +25,7 @@ const RECORDER = `
 import json, os, pathlib
 
 _data = pathlib.Path(os.environ["ROOST_DATA"])
-_simulate, _drive_to, _work, _arrival, _pad = _advance, drive_to, work, None, None
+_simulate, _drive_to, _real_switch, _arrival, _pad = _advance, drive_to, _switch, None, None
 
 
 def _begin(stage):
@@ -44,10 +44,10 @@ def drive_to(pad):
     _drive_to(pad)
 
 
-def work():
-    if charge > 70:
+def _switch(new_direction, new_load):
+    if (new_direction, new_load) == (0, ACTIVE) and charge > 70:
         _begin("work")
-    _work()
+    _real_switch(new_direction, new_load)
 
 
 def _advance():
@@ -71,9 +71,9 @@ def _advance():
             _arrival = None
 `;
 
-/** Makes the sample motors.py record each visit to the dock. */
-export function recordCharges(site: Fleet): void {
-  site.append('motors.py', RECORDER);
+/** Makes the sample's simulated robot record each visit to the dock. */
+export function recordCharges(site: Fleet, file = 'hardware.py'): void {
+  site.append(file, RECORDER);
 }
 
 function dataFile(site: Fleet, id: BoardId, name: string): string {

@@ -21,7 +21,7 @@ async function logbook(): Promise<string[]> {
 test('robots charge with 0.7.0', async () => {
   site.checkOutOldRelease();
   await site.run('~/old/bin/roost init --robots 2 --board program --hub p1 --ssh pi@%id.local');
-  recordCharges(site);
+  recordCharges(site, 'motors.py');
   links = linksIn((await site.run('~/old/bin/roost flash --all')).stdout);
   await expectTurns(site, 'r1', 'r2');
   await site.run('npm install -g ~/roost-*.tgz');

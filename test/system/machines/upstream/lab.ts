@@ -97,7 +97,7 @@ export class Lab {
        install -D -m 644 -t /etc/tls broker/ca.crt broker/server.crt broker/server.key`,
     );
     recordCharges(this);
-    this.append('motors.py', STEPPED_BATTERY);
+    this.append('hardware.py', STEPPED_BATTERY);
   }
 
   /** Runs commands in the swarm's directory, and throws if one fails. */

@@ -5,7 +5,7 @@ import os
 import threading
 
 import cv2
-import motors
+import hardware
 import roost_robot as roost
 import serial
 import smbus2
@@ -14,20 +14,20 @@ import spidev
 MARKERS = cv2.aruco.getPredefinedDictionary(cv2.aruco.DICT_4X4_50)
 controller, terminal = os.openpty()
 port = serial.Serial(os.ttyname(terminal), 115200, exclusive=True)
-stop, battery = motors.stop, motors.battery
+stop, battery = hardware.stop, hardware.battery
 
 
 def run_motor_controller():
     for line in open(controller):
         if line == "approach 7\n":
-            motors.drive_to("p1")
+            hardware.drive_to("p1")
         elif line == "reverse\n":
-            motors.back_off()
+            hardware.drive_home()
 
 
-def move(command, goal):
+def move(command, is_there):
     port.write(f"{command}\n".encode())
-    while motors.place() != goal:
+    while not is_there():
         roost.sleep(0.02)
 
 
@@ -36,11 +36,11 @@ def dock(pad):
     marker = cv2.aruco.generateImageMarker(MARKERS, 7, 120)
     cv2.imwrite(photo, cv2.copyMakeBorder(marker, 90, 90, 90, 90, cv2.BORDER_CONSTANT, value=255))
     _, ids, _ = cv2.aruco.ArucoDetector(MARKERS).detectMarkers(cv2.imread(photo))
-    move(f"approach {ids[0][0]}", "docked")
+    move(f"approach {ids[0][0]}", hardware.is_on_contacts)
 
 
 def undock():
-    move("reverse", "away")
+    move("reverse", hardware.is_home)
 
 
 def error_of(function, *args):

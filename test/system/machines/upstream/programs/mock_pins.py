@@ -5,7 +5,7 @@ import sys
 import threading
 import time
 
-import motors
+import hardware
 import roost_robot as roost
 from gpiozero import Device
 from gpiozero.pins.mock import MockFactory, MockPWMPin, MockSPIDevice
@@ -29,19 +29,19 @@ class Converter(MockSPIDevice):  # type: ignore[misc]
 
     def on_bit(self):
         if 1 in self.rx_buf and len(self.rx_buf) - self.rx_buf.index(1) == 5:
-            percent = motors.battery()
+            percent = hardware.battery()
             self.tx_word(next(n for n, level in enumerate(LEVELS) if level >= percent), 12)
 
 
 def follow_pins():
     while True:
         if forward.state:
-            motors.drive_to("p1")
+            hardware.drive_to("p1")
         elif backward.state:
-            motors.back_off()
+            hardware.drive_home()
         else:
-            motors.stop()
-        if motors.place() == "docked":
+            hardware.stop()
+        if hardware.is_on_contacts():
             contacts.drive_low()
         else:
             contacts.drive_high()
