@@ -24,6 +24,7 @@ export const SLOW_UNIT_TESTS: readonly string[] = [
   'scripts/release',
   'sim/{block-working,clear-floor,forks,join-by-tool,left-on-pad,maintenance,stranded,stuck-on-pad}',
   'sim/{batteries,battery-log/import,charging,charging-rules/activity,charging-rules/top-up,fleet,parking}',
+  'sim/testing/virtual-time',
   'sim/{anonymous,cards-exchanged,checks/charges,checks/exceptions,corridors,determinism,faults/each-fault}',
   'sim/{campaign/edits,campaign/growth,run/logical-times,run/zones}',
   'src/roles/{full-below-target,robot-care,robot-state,robot-turns,robot/charge-session}',

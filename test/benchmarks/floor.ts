@@ -1,73 +1,89 @@
-/** Shifts of five example rovers on the floor, in real time. ROOST_SEED selects other seeds. */
+/** The example programs under `roost test`. ROOST_SEED selects other seeds. */
 
-import { runShift } from '../integration/floor/mishaps.ts';
-import { type FloorOptions, onFloor } from '../integration/floor/swarm.ts';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { MISHAP_KINDS, planMishaps } from '../../sim/index.ts';
+import { runSeed, type SeedResult } from '../../sim/testing/index.ts';
+import { loadSetup } from '../../tools/test/setup.ts';
+import { makeProject, type ProgramName, type Project } from '../sim/testing/project.ts';
 import { SEED } from '../support/seed.ts';
 import { type Figure, figure } from './figures.ts';
 
-type Shift = Awaited<ReturnType<typeof runShift>>;
-
-const SHIFTS = 4;
-const CHARGES = 25;
-const COUNTS: Readonly<Record<string, (shift: Shift) => number>> = {
+const HOUR_MS = 3_600_000;
+const RUNS = Number(process.env.ROOST_RUNS ?? 100);
+const PROGRAMS = ['rover', 'python rover', 'johnny-five', 'readme'] as const;
+const COUNTS: Readonly<Record<string, (run: SeedResult) => number>> = {
   charges: ({ charges }) => charges,
   mishaps: ({ mishaps }) => mishaps.length,
-  'contacts in lanes': ({ contacts }) => contacts.inLanes,
-  'other contacts': ({ contacts }) => contacts.elsewhere + contacts.withWalls,
-  'robots sent to an occupied lane': failuresWith('sent-onto-robot'),
-  'docks blocked without an alarm': failuresWith('blocked-without-alarm'),
-  'empty batteries': failuresWith('battery-empty'),
-  'stuck robots freed as part of a mishap': ({ mishaps }) =>
-    mishaps.filter((kind) => kind === 'stuck').length,
-  // An empty robot must be carried to a charger, and a shift that does not end parked needs help too.
-  'other times that a person was needed': (shift) =>
-    shift.visits.length + failuresWith('battery-empty')(shift) + Number(!shift.isParked),
-  'shifts that ended parked': ({ isParked }) => Number(isParked),
+  'failed runs': ({ failure }) => Number(failure !== null),
 };
 
-function failuresWith(wanted: Shift['failures'][number]['code']): (shift: Shift) => number {
-  return ({ failures }) => failures.filter(({ code }) => code === wanted).length;
-}
-
-async function shift(options: FloorOptions, kinds?: string[]): Promise<Shift> {
-  const plan = { seed: options.seed, charges: CHARGES, ...(kinds && { kinds }) };
-  const result = await onFloor(options, (swarm) => runShift(swarm, plan));
-  process.stderr.write(`${JSON.stringify({ ...options, ...result, handovers: undefined })}\n`);
-  return result;
-}
-
-async function shiftsWith(pads: number): Promise<Figure[]> {
-  const shifts: Shift[] = [];
-  for (let at = 0; at < SHIFTS; at += 1)
-    shifts.push(
-      await shift({ seed: SEED + 2 * at + pads, pads, guard: at % 2 ? 'robots' : 'controller' }),
-    );
-  return Object.entries(COUNTS).map(([name, count]) =>
-    figure(`${pads === 1 ? 'one dock' : 'two docks'}: ${name}`, 'in all', [
-      shifts.reduce((sum, each) => sum + count(each), 0),
-    ]),
-  );
+async function withProject<Result>(
+  name: ProgramName,
+  options: string,
+  measure: (project: Project) => Promise<Result>,
+): Promise<Result> {
+  const folder = mkdtempSync(join(tmpdir(), 'roost-floor-'));
+  try {
+    return await measure(await makeProject(folder, name, options));
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
 }
 
 export async function floor(): Promise<Figure[]> {
-  return (await Promise.all([1, 2].map(shiftsWith))).flat();
+  const figures: Figure[] = [];
+  for (const name of PROGRAMS) {
+    const { stdout } = await withProject(name, '', ({ run }) =>
+      run(`test --json --seeds ${SEED}..${SEED + RUNS - 1}`),
+    );
+    const runs: SeedResult[] = JSON.parse(stdout).runs;
+    for (const [what, count] of Object.entries(COUNTS))
+      figures.push(
+        figure(`${name}: ${what}`, 'in all', [runs.reduce((sum, run) => sum + count(run), 0)]),
+      );
+  }
+  return figures;
 }
 
-export async function floorHandover(): Promise<Figure[]> {
-  const figures = (['example', 'without lining up'] as const).map(async (rover) => {
-    const { handovers } = await shift({ seed: SEED, rover }, []);
-    return [
-      figure(
-        `${rover}: between two charges`,
-        'ms',
-        handovers.map(({ gapMs }) => gapMs),
-      ),
-      figure(
-        `${rover}: beyond the two drives`,
-        'ms',
-        handovers.map(({ idleMs }) => idleMs),
-      ),
-    ];
+export function floorSpeed(name: ProgramName): Promise<Figure[]> {
+  return withProject(name, '', async ({ config }) => {
+    const setup = loadSetup({ config });
+    const figures: Figure[] = [];
+    for (const hours of [1, 10]) {
+      const [forMs, before] = [hours * HOUR_MS, process.cpuUsage()];
+      const { failure } = await runSeed(setup, {
+        seed: SEED,
+        forMs,
+        mishaps: planMishaps(MISHAP_KINDS, SEED, forMs),
+      });
+      if (failure) throw new Error(failure.text);
+      const { user, system } = process.cpuUsage(before);
+      figures.push(
+        figure(`${name}, three robots for ${hours} h: CPU time`, 's', [(user + system) / 1e6]),
+        figure(`${name}, three robots for ${hours} h: peak memory`, 'MiB', [
+          process.resourceUsage().maxRSS / 1024,
+        ]),
+      );
+    }
+    return figures;
   });
-  return (await Promise.all(figures)).flat();
+}
+
+export function floorHandover(): Promise<Figure[]> {
+  return withProject('rover', '--robots 5', async (project) => {
+    const setup = loadSetup({ config: project.config });
+    const figures: Figure[] = [];
+    for (const name of ['example', 'without lining up']) {
+      const { handovers } = await runSeed(setup, { seed: SEED, forMs: HOUR_MS, mishaps: [] });
+      const of = (key: 'gapMs' | 'idleMs') => handovers.map((one) => one[key]);
+      figures.push(
+        figure(`${name}: between two charges`, 'ms', of('gapMs')),
+        figure(`${name}: beyond the two drives`, 'ms', of('idleMs')),
+      );
+      if (name === 'example') project.edit('rover.ts', 'isNext ? ', 'false ? ');
+    }
+    return figures;
+  });
 }

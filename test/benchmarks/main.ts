@@ -40,6 +40,8 @@ const BENCHMARKS: Readonly<Record<string, () => Promise<Figure[]>>> = {
   'link-cpu': async () => (await import('./link-cpu.ts')).linkCpu(),
   'python-stop': async () => (await import('./python-stop.ts')).pythonStop(),
   floor: async () => (await import('./floor.ts')).floor(),
+  'floor-speed': async () => (await import('./floor.ts')).floorSpeed('typescript'),
+  'floor-speed-rover': async () => (await import('./floor.ts')).floorSpeed('rover'),
   'floor-handover': async () => (await import('./floor.ts')).floorHandover(),
   edit: async () => (await import('./edit.ts')).edit(),
   'edit-typescript': async () => (await import('./edit.ts')).editTypeScript(),
@@ -47,7 +49,15 @@ const BENCHMARKS: Readonly<Record<string, () => Promise<Figure[]>>> = {
 };
 
 /** These install other servers or take up to an hour, so they run only when they are named. */
-const BY_NAME = ['edit', 'edit-typescript', 'locks', 'floor', 'floor-handover'];
+const BY_NAME = [
+  'edit',
+  'edit-typescript',
+  'locks',
+  'floor',
+  'floor-speed',
+  'floor-speed-rover',
+  'floor-handover',
+];
 
 const { values } = parseArgs({
   options: {

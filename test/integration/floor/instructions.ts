@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
-import { DOCK, ROBOT_RADIUS } from '../../../sim/floor/index.ts';
+import { offset } from '../../../sim/floor/geometry.ts';
 import type { Site } from './site.ts';
 
 type Phrase = readonly [RegExp, (site: Site, ...groups: string[]) => unknown];
@@ -90,14 +90,15 @@ const ACTIONS: readonly Phrase[] = [
   [
     /^Switch the dock and the hub (on|off)/,
     (site, state) => {
-      site.floor.room.areDocksPowered = state === 'on';
+      const { layout, unpowered } = site.floor.room;
+      for (const pad of layout.docks.keys()) unpowered[state === 'on' ? 'delete' : 'add'](pad);
       return state === 'on' ? site.switchOn('p1') : site.switchOff('p1');
     },
   ],
   [
     /^Just before the dock, prop r1 up so that its wheels spin freely/,
     async (site) => {
-      await within(site, PATIENCE_MINUTES, () => site.r1.position[1] < 0.5);
+      await within(site, PATIENCE_MINUTES, () => site.r1.at[1] < 0.5);
       site.r1.isStuck = true;
     },
   ],
@@ -107,12 +108,15 @@ const ACTIONS: readonly Phrase[] = [
       r1.isStuck = false;
     },
   ],
-  [/^Carry r1 away/, ({ r1, floor }) => r1.place(floor.room.layout.homes.get('r1')!, FACING_DOCK)],
+  [
+    /^Carry r1 away/,
+    ({ r1, floor }) => r1.place(floor.room.layout.homes.get('r1')!.at, FACING_DOCK),
+  ],
   [
     /^set it on the contacts, and let go/,
     async ({ r1, floor, watch }) => {
       r1.isStuck = false;
-      r1.place([floor.room.layout.docks.get('p1')!, DOCK.depth + ROBOT_RADIUS + 0.01], FACING_DOCK);
+      r1.place(offset(floor.room.layout.docks.get('p1')!, -0.01), FACING_DOCK);
       await watch(5, () => r1.pack.isCharging);
     },
   ],

@@ -10,7 +10,7 @@ import { loadSwarm } from '../../../firmware/config/index.ts';
 import { HUB_BROKER_FOLDER } from '../../../firmware/mqtt/index.ts';
 import type { Notification } from '../../../monitor/notify/notification.ts';
 import type { SwarmView } from '../../../monitor/view/view.ts';
-import { Floor, layOut } from '../../../sim/floor/index.ts';
+import { Floor, usualLayout } from '../../../sim/floor/index.ts';
 import type { Layout } from '../../../sim/floor/layout.ts';
 import type { Rover } from '../../../sim/floor/rover.ts';
 import { intentionsOf } from '../../../tools/demo/floor-stage.ts';
@@ -58,7 +58,7 @@ export class Site {
     { pads, rover, firstPercent }: SiteOptions,
     onEnd: (dispose: () => Promise<void>) => void,
   ): Promise<Site> {
-    const layout = layOut(2, pads);
+    const layout = usualLayout(2, pads);
     const hosts = [...boardsOf(layout), 'owner'];
     const network = await Namespaces.create(hosts, onEnd);
     const names = hosts.map((host, at) => `10.77.0.${at + 1} ${host}.test`);
@@ -156,9 +156,7 @@ export class Site {
         if (notification) this.notifications.push(notification);
         else this.view = view;
       }
-      this.floor.intentions = this.view
-        ? intentionsOf(this.view)
-        : { wants: new Map(), alarmed: new Set() };
+      if (this.view) this.floor.intentions = { ...intentionsOf(this.view), isTroubled: true };
     }, 200);
   }
 

@@ -106,7 +106,7 @@ test('a rover stops in front of another one that stands on its tape', async () =
   // A new pad that has not heard r2 first waits for a docked lease.
   for (const member of ['pad p1', 'robot r1'])
     swarm.start(...member.split(' '), '--set', 'timing.dockedLeaseMs=30000');
-  const gap = () => Math.hypot(...r1!.position.map((at, axis) => at - r2!.position[axis]!));
+  const gap = () => Math.hypot(...r1!.at.map((at, axis) => at - r2!.at[axis]!));
   expect(await swarm.watch(120, () => gap() < 0.35), swarm.output()).toBe(true);
   expect(await swarm.watch(60, () => r1!.lanes.length === 0)).toBe(true);
   expect(swarm.floor.judge.summary.contacts.inLanes).toBe(0);
