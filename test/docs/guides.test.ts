@@ -10,6 +10,7 @@ const PATH = [
   'start/floor.md',
   'start/layout.md',
   'start/own-robot.md',
+  'start/test.md',
   'start/first-charge.md',
   'start/bench.md',
   'start/acceptance.md',
