@@ -53,7 +53,7 @@ export async function floorStage(demo: DemoCommand, folder: string): Promise<Sta
     swarmFile: (url) => floorSwarmFile(floor, { command, leaveMs, guard, url }),
     onView(view) {
       if (!summary) floor.start();
-      floor.intentions = intentionsOf(view);
+      floor.intentions = intentionsOf(view, floor.room);
       for (const { code, member, text } of view.alarms)
         if (member && PROGRAM_ERRORS.has(code)) floor.judge.fail('program-error', [member], text);
       // The shutdown is not judged, because it stops each robot wherever it is.
@@ -136,15 +136,16 @@ export function floorSwarmFile(floor: Floor, { command, leaveMs, guard, url }: F
   });
 }
 
-export function intentionsOf({ robots, alarms }: SwarmView): Intentions {
+export function intentionsOf({ robots, alarms }: SwarmView, { rovers }: Floor['room']): Intentions {
   const wants = Object.values(robots).flatMap(({ id, online, phase, pad, waiting }) => {
     const isSent = phase === 'approaching';
     const wanted = isSent ? pad : waiting?.pad;
     return online && wanted ? [[id, { pad: wanted, isSent }] as const] : [];
   });
   const subjects = alarms.flatMap(({ member, pad }) => [member, pad]).filter((id) => id !== null);
+  // The view may be late, and a robot that has left the contacts has been told to.
   const charging = Object.values(robots).filter(
-    ({ online, phase }) => online && phase === 'charging',
+    ({ id, online, phase }) => online && phase === 'charging' && rovers.get(id)?.pad,
   );
   return {
     wants: new Map(wants),

@@ -156,7 +156,8 @@ export class Site {
         if (notification) this.notifications.push(notification);
         else this.view = view;
       }
-      if (this.view) this.floor.intentions = { ...intentionsOf(this.view), isTroubled: true };
+      if (this.view)
+        this.floor.intentions = { ...intentionsOf(this.view, this.floor.room), isTroubled: true };
     }, 200);
   }
 

@@ -50,7 +50,7 @@ export async function prepareTapeSwarm(roost: string, options: TapeOptions, init
   const floor = await openTapeFloor(options);
   const { view, link } = watchSwarm([loadSwarm(at('swarm.yaml'))], 'floor');
   const watching = setInterval(() => {
-    floor.intentions = intentionsOf(view());
+    floor.intentions = intentionsOf(view(), floor.room);
   }, 200);
   const started: ReturnType<typeof run>[] = [];
   return {
