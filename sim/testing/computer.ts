@@ -39,6 +39,8 @@ const EPOCH_MS = Date.UTC(2026, 0, 5, 12);
 export const START_MINUTE: number = 12 * 60;
 /** The manual asks for such a watchdog. An Arduino has its own dead-man switch. */
 const WATCHDOG_MS = 500;
+export const NOT_ON_FLOOR =
+  "the program has not used the floor's motors or sensors; replace its hardware module, as docs/start/test.md shows";
 const NO_I2C =
   'the simulated Arduino has no I2C devices; put the hardware calls in a module such as hardware.ts, and write a hardware.floor.ts that replaces it';
 
@@ -218,7 +220,7 @@ export class Computer implements SimulatedBody {
       PYTHONDONTWRITEBYTECODE: '1',
     };
     const command: Command = { ...this.robot.command, id, dataFolder, variables };
-    if (!isVirtual(setup)) return new ProcessLink(command, linkPorts, listener);
+    if (!isVirtual(setup)) return this.openProcess(command, linkPorts, listener);
     const { execArgv, script, args } = nodeCommandOf(command)!;
     const plan = planOf(floor.room.layout, id);
     const start = { script: resolve(command.folder, script), args, plan, hasPins: !!this.wiring };
@@ -241,6 +243,29 @@ export class Computer implements SimulatedBody {
       },
       listener,
     );
+  }
+
+  /** A process can reach real motors, so its commands wait until it has connected to the floor. */
+  private openProcess(
+    command: Command,
+    linkPorts: ProgramLinkPorts,
+    listener: ProgramLinkListener,
+  ): ProcessLink {
+    const { floor, onError } = this.ports;
+    const held: string[] = [];
+    const onBytes: ProgramLinkListener['onBytes'] = (bytes) => {
+      if (!floor.isUsed) return onError(NOT_ON_FLOOR, 'defect');
+      for (const text of held.splice(0)) write(text);
+      listener.onBytes(bytes);
+    };
+    const link = new ProcessLink(command, linkPorts, { ...listener, onBytes });
+    const write = link.write.bind(link);
+    link.write = (text) => {
+      const mayPass = (floor.isUsed && held.length === 0) || JSON.parse(text).do === 'report';
+      if (mayPass) write(text);
+      else held.push(text);
+    };
+    return link;
   }
 
   /** It starts when the program first writes to its port. */

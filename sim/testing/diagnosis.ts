@@ -1,13 +1,10 @@
 /** Compares what a program reports with the truth, and names the likely causes of a failure. */
 
 import type { FloorFailure } from '../floor/failure.ts';
-import type { Computer } from './computer.ts';
+import { type Computer, NOT_ON_FLOOR } from './computer.ts';
 
 /** An owner's formula for the voltage may be far off, and still work. */
 const MAX_BATTERY_ERROR = 40;
-
-const NOT_ON_FLOOR =
-  "the program has not used the floor's motors or sensors; replace its hardware module, as docs/start/test.md shows";
 
 const NAMES = {
   typescript: { dock: 'driveTo()', undock: 'backOff()', docked: 'isDocked()', way: 'makeWay()' },

@@ -1,6 +1,6 @@
 /** `roost init` and then `roost test`, from the installed package, as docs/start/test.md describes them. */
 
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { run } from '../../bin/run-roost.ts';
@@ -38,5 +38,21 @@ test('an exception in Python fails with its line', async () => {
   expect([code, stdout]).toEqual([
     6,
     expect.stringContaining(`dock() failed at motors.py:${line}: AttributeError`),
+  ]);
+});
+
+test('a Python program whose hardware is not replaced is never told to move', async () => {
+  const project = await makeProject(scratch, 'program', '', roost);
+  rmSync(join(project.cwd, 'hardware_floor.py'));
+  project.edit(
+    'hardware.py',
+    '    global direction, load',
+    '    global direction, load\n    if new_load == ACTIVE: open("moved", "w")',
+  );
+  const { code, stdout } = await project.run('test --seeds 1');
+  expect([code, existsSync(join(project.cwd, 'moved')), stdout]).toEqual([
+    6,
+    false,
+    expect.stringContaining('hardware module'),
   ]);
 });
