@@ -1,8 +1,9 @@
 /** Finds the unit of a time that is a number: by a setting, by its name, or by the working time. */
+import { sum } from '../../src/common/sum.ts';
 import { DAY_S } from './cells.ts';
 import type { Columns } from './columns.ts';
 import { type BatteryLog, LogError, TIME_UNITS, type TimeUnit } from './log.ts';
-import { highest, median, quantile, shareOf, sum } from './series.ts';
+import { highest, median, quantile, shareOf } from './series.ts';
 import { duration } from './texts.ts';
 import { HOUR_S, stepsOf, type TimeKind } from './times.ts';
 import type { Values } from './values.ts';

@@ -1,4 +1,5 @@
 /** Measures how far a charge or discharge has come at each sample, without its rests and gaps. */
+import { sum } from '../../src/common/sum.ts';
 import type { Sample } from './log.ts';
 import {
   differences,
@@ -10,7 +11,6 @@ import {
   quantile,
   runningSums,
   shareOf,
-  sum,
 } from './series.ts';
 import { DIRECTION, type Part } from './split.ts';
 

@@ -1,5 +1,7 @@
 /** Statistics of long series, which are too long to be spread into `Math.max`. */
 
+import { sum } from '../../src/common/sum.ts';
+
 /** Ignores NaN, and returns it for an empty series. */
 export function quantile(values: readonly number[], share: number): number {
   const sorted = new Float64Array(values.filter((value) => !Number.isNaN(value))).sort();
@@ -7,7 +9,6 @@ export function quantile(values: readonly number[], share: number): number {
 }
 
 export const median = (values: readonly number[]): number => quantile(values, 0.5);
-export const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
 export const highest = (values: readonly number[]): number =>
   values.reduce((a, b) => Math.max(a, b), Number.NEGATIVE_INFINITY);
 export const lowest = (values: readonly number[]): number =>

@@ -1,4 +1,5 @@
 /** Splits a log into charges and discharges: by its current, by its flag, or else by its shape. */
+import { sum } from '../../src/common/sum.ts';
 import type { PartKind, Sample } from './log.ts';
 import {
   differences,
@@ -9,7 +10,6 @@ import {
   quantile,
   runningSums,
   shareOf,
-  sum,
   withoutPeaks,
 } from './series.ts';
 

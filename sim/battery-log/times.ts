@@ -1,9 +1,11 @@
 /** Reads a log's time column, and puts its rows in order. */
+
 import { plural } from '../../src/common/format.ts';
+import { sum } from '../../src/common/sum.ts';
 import { DATE_ORDERS, DAY_S, dayIn, numbersIn, timestampIn } from './cells.ts';
 import type { Column } from './columns.ts';
 import type { Notes } from './log.ts';
-import { differences, highest, median, shareOf, sum } from './series.ts';
+import { differences, highest, median, shareOf } from './series.ts';
 
 /** A `clock` wraps around, and an `elapsed` time may restart. */
 export type TimeKind = 'dated' | 'clock' | 'elapsed';

@@ -31,6 +31,7 @@ import { HOW_TO_DESCRIBE, missingPresetWarnings } from '../plan/duty-defaults.ts
 import type { ScenarioFlags } from './scenario-options.ts';
 
 interface SwarmZone {
+  readonly config: SwarmConfig;
   readonly scenario: Scenario;
   /** By the robots' position, with --battery applied. */
   readonly batteries: readonly (Battery | undefined)[];
@@ -100,6 +101,7 @@ export function swarmZones(path: string, flags: ScenarioFlags, base: Scenario): 
     validateFaults(scenario);
     const isDescribed = (config.batteries ?? flags.battery ?? flags.work) !== undefined;
     return {
+      config,
       scenario,
       batteries: fleetBatteries(config, flags.battery, scenario.robots),
       assumptions: [

@@ -16,6 +16,7 @@ import {
 } from '../../sim/testing/index.ts';
 import { formatDuration, plural } from '../../src/common/format.ts';
 import { plainLines } from '../../src/common/plain-text.ts';
+import { sum } from '../../src/common/sum.ts';
 import { EXIT, onStopSignal } from '../cli/errors.ts';
 import { printJson, say, withInvokedCommand } from '../cli/say.ts';
 import { progressOn } from '../sim/progress.ts';
@@ -180,8 +181,4 @@ function totalLine(runs: readonly TestRun[]): string {
     'mishap',
   )}`;
   return `${runs.length - failed} passed, ${failed} failed, with ${counts} in ${formatDuration(1000 * total(({ seconds }) => seconds))}`;
-}
-
-function sum(values: readonly number[]): number {
-  return values.reduce((total, value) => total + value, 0);
 }

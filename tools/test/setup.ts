@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { dirname, extname, join, resolve } from 'node:path';
-import { asListed, loadZones, type SwarmConfig } from '../../firmware/config/index.ts';
+import type { SwarmConfig } from '../../firmware/config/index.ts';
 import { pathArgument } from '../../firmware/index.ts';
 import { readDescription } from '../../sim/floor/index.ts';
 import { scenarioWith } from '../../sim/scenario/index.ts';
@@ -25,8 +25,7 @@ export interface SetupOptions {
 
 /** Throws a ConfigError or an ExitError. Of several zones, it takes the first. */
 export function loadSetup({ config: path, set = [], program, floor }: SetupOptions): Setup {
-  const { scenario } = swarmZones(path, { set }, scenarioWith())[0]!;
-  const config = asListed(loadZones(path, { set })[0]!);
+  const { config, scenario } = swarmZones(path, { set }, scenarioWith())[0]!;
   const ids = allRobots(scenario.roster!).map(({ id }) => id);
   const pads = config.roster.pads
     .filter(({ corridor }) => !corridor)
