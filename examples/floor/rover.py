@@ -60,9 +60,10 @@ def make_way(pad: str) -> bool:
 
 def work() -> None:
     """Patrol, away from the lanes and the resting places."""
-    start, began_at = base.sense().pose[:2], time.monotonic()
-    while time.monotonic() - began_at < 20:
-        travel(random.uniform(*WORK_X), random.uniform(*WORK_Y), within=0.35)
+    start, failures = base.sense().pose[:2], 0
+    while failures < 4:
+        if not travel(random.uniform(*WORK_X), random.uniform(*WORK_Y), within=0.35):
+            failures += 1
         if math.dist(start, base.sense().pose[:2]) > 0.2:
             return
         stop()

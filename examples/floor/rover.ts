@@ -55,10 +55,11 @@ const motors = {
 
   /** Patrols, away from the lanes and the resting places. */
   async work({ signal }) {
-    const [start, endMs] = [(await base.sense()).pose, performance.now() + 20_000];
+    const start = (await base.sense()).pose;
     const { x, y, width, depth } = WORK_AREA;
-    while (performance.now() < endMs) {
-      await travel([x + Math.random() * width, y + Math.random() * depth], signal, 0.35);
+    for (let failures = 0; failures < 4;) {
+      const place: Place = [x + Math.random() * width, y + Math.random() * depth];
+      if (!(await travel(place, signal, 0.35))) failures += 1;
       if (distance(start, (await base.sense()).pose) > 0.2) return;
       await sleep(100, undefined, { signal });
     }
