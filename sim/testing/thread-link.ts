@@ -124,14 +124,8 @@ export class ThreadLink implements ProgramLink {
     const workerData: ThreadData = { ...ports.threadData(), port: port2, turn, slots };
     const pads = Object.keys(workerData.plan.pads);
     this.writeReadings({ slots, pads });
-    const worker = new Worker(new URL('./thread/main.ts', import.meta.url), {
-      workerData,
-      transferList: [port2],
-      env: ports.env,
-      // The threads share the processor's cache, which a larger nursery would flush at every step.
-      resourceLimits: { maxYoungGenerationSizeMb: 3 },
-      execArgv: [...ports.execArgv],
-    });
+    const worker = this.openThread(workerData);
+    if (!worker) return;
     // The thread itself reports an uncaught error.
     worker.on('error', () => {}).unref();
     const run: Run = { worker, port: port1, turn, slots, pads, hasMail: false, isLoaded: false };
@@ -140,6 +134,26 @@ export class ThreadLink implements ProgramLink {
     this.retry.succeeded();
     this.listener.onUp();
     this.finishTurn(run);
+  }
+
+  private openThread(workerData: ThreadData): Worker | null {
+    const { env, execArgv, onRefused } = this.ports;
+    try {
+      return new Worker(new URL('./thread/main.ts', import.meta.url), {
+        workerData,
+        transferList: [workerData.port],
+        env,
+        // The threads share the processor's cache, which a larger nursery would flush at every step.
+        resourceLimits: { maxYoungGenerationSizeMb: 3 },
+        execArgv: [...execArgv],
+      });
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code !== 'ERR_WORKER_INVALID_EXEC_ARGV') throw error;
+      onRefused(
+        `a thread cannot run with ${execArgv.join(' ')}; write each option as --name=value, or give only the script with --program`,
+      );
+      return null;
+    }
   }
 
   private writeReadings({ slots, pads }: Pick<Run, 'slots' | 'pads'>): void {

@@ -74,6 +74,15 @@ test('real I/O is refused by name', async () => {
   expect(failures).toEqual([`r1: ${lines[0]}`]);
 });
 
+test.each(['--max-old-space-size=128', '--import ./motors.ts'])(
+  'node %s fails with advice',
+  async (options) => {
+    const program = ['node', ...options.split(' '), 'rover.ts'];
+    using floor = await simulate({ config: project.config, program });
+    expect(floor.failures).toMatchObject([{ text: expect.stringContaining('--name=value') }]);
+  },
+);
+
 test('a wrong call names its fix', async () => {
   using floor = await simulate({ config: project.config });
   expect(() => floor.robot('r9')).toThrow('use one of r1');
