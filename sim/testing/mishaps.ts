@@ -75,9 +75,14 @@ function dockFor({ floor, swarm }: Simulation, { host }: Computer, random: Rando
 export const MISHAPS: Readonly<
   Record<MishapKind, (floor: Simulation, random: RandomStream) => Script>
 > = {
+  /** On the way in, and then on the way out, where a robot that does not notice it gets hit. */
   *jam(floor, random) {
-    const robot = yield* victim(floor, random, isDrivingInLane, isDocked, isLeaving);
-    yield* lasting(floor, random.between(10, 75), robot.jam());
+    const seconds = random.between(1, 65);
+    yield* lasting(floor, seconds, (yield* victim(floor, random, isDrivingInLane)).jam());
+    const robot = yield* victim(floor, random, isDocked, isLeaving);
+    const repair = robot.jam();
+    yield* watch(floor, 40, () => floor.computers.some(isLeaving));
+    yield* lasting(floor, random.between(10, 75 - seconds), repair);
   },
 
   *link(floor, random) {

@@ -75,10 +75,11 @@ function* shift(floor: Simulation, plan: SeedPlan, begun: (Mishap & { text: stri
       );
     } finally {
       const events = log.filter(({ robot, atSeconds }) => robot === null && atSeconds >= seconds);
-      const when = events[0] && `at ${formatDuration(1000 * events[0].atSeconds)}, `;
-      const text = when
-        ? when + events.map(({ text }) => text).join(', and ')
-        : 'no robot was in the right place';
+      const moments = Map.groupBy(events, ({ atSeconds }) => formatDuration(1000 * atSeconds));
+      const text =
+        [...moments]
+          .map(([at, same]) => `at ${at}, ${same.map(({ text }) => text).join(', and ')}`)
+          .join('; ') || 'no robot was in the right place';
       begun.push({ ...mishap, text });
     }
     calmSinceMs = floor.nowMs;

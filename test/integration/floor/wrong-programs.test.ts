@@ -56,10 +56,10 @@ const MISTAKES: Record<string, Mistake> = {
     code: 'program-error',
     says: 'driveTo() failed at motors.ts:LINE: a typo',
   },
-  'a driveTo that gives up too early': {
+  'moves that give up too early': {
     edits: [['LIMIT_MS = 60_000', 'LIMIT_MS = 4000']],
     code: 'battery-empty',
-    says: 'driveTo() failed: it returned false',
+    says: '() failed: it returned false',
   },
   'an inverted dock sensor': {
     edits: [['return hardware.isOnContacts();', 'return !(await hardware.isOnContacts());']],
