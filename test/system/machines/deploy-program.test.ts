@@ -160,7 +160,7 @@ test('a Python robot is deployed, edited, given dependencies, and rolled back wh
   expect(broken.stderr).not.toContain('gears 1.0');
   await robotLogs(/gears 1\.0/);
   const status = await type('flash', 'r1', '--ssh', 'pi@r1', '--status');
-  expect(status.stdout).toMatch(/^program +[0-9a-f]{12}\b.*\b5\b.*\b[0-9a-f]{12}\b/m);
+  expect(status.stdout).toMatch(/^program +[0-9a-f]{12}\b.*\b6\b.*\b[0-9a-f]{12}\b/m);
 }, 900_000);
 
 test("a card holds the program, and no other member's secrets", async () => {
@@ -189,6 +189,7 @@ test("a card holds the program, and no other member's secrets", async () => {
     'broker/passwords/r1.password',
     'drive.py',
     'hardware.py',
+    'hardware_floor.py',
     'member.env',
     'members.lock',
     'motors.py',
