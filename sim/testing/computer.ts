@@ -115,7 +115,7 @@ export class Computer implements SimulatedBody {
   }
 
   report(): BodyReport {
-    return this.body!.report();
+    return asReal(this.body!.report());
   }
 
   command(command: BodyCommand): void {
@@ -282,7 +282,7 @@ export class Computer implements SimulatedBody {
 
   private noteReport(report: BodyReport): void {
     this.state &&= report;
-    this.host.onBody(report);
+    this.host.onBody(asReal(report));
   }
 
   private noteSteps(steps: StepReport): void {
@@ -307,4 +307,9 @@ export class Computer implements SimulatedBody {
     if (!wasStalled) this.ports.onError(line, 'exit');
     this.stalledAtMs = null;
   }
+}
+
+/** Under a sample's `SIMULATED`, the member would ignore the floor's stated gauge, and guess its kind. */
+function asReal(report: BodyReport): BodyReport {
+  return { ...report, isSimulated: undefined };
 }

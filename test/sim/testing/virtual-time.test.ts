@@ -2,6 +2,7 @@
 
 import { beforeAll, expect, test } from 'vitest';
 import { simulate } from '../../../bin/testing.ts';
+import type { Simulation } from '../../../sim/testing/index.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { makeProject, type Project } from './project.ts';
 
@@ -72,6 +73,14 @@ test('real I/O is refused by name', async () => {
     Object.values(calls).map((name) => `${name} at probe.ts:1`),
   );
   expect(failures).toEqual([`r1: ${lines[0]}`]);
+});
+
+test("the members believe the floor's gauge, although the sample is SIMULATED", async () => {
+  using floor = await simulate({ config: project.config });
+  await floor.until(() => floor.r1!.isCharging);
+  await floor.until(() => !floor.r1!.isInLane);
+  const { role } = (floor as unknown as Simulation).swarm.hostOf('r1')!;
+  expect(role!.describe().batteryFacts).toMatchObject({ gauge: 'fuel', gaugeFrom: 'file' });
 });
 
 test.each(['--max-old-space-size=128', '--import ./motors.ts'])(
