@@ -8,13 +8,13 @@ export interface TestFile {
   readonly project: string;
 }
 
-/** Each takes several seconds of CPU time, so a plain `npm test` leaves them to the gate. */
+/** Each takes several seconds of CPU time, so the gate leaves them to the area `slow`. */
 export const SLOW_UNIT_TESTS: readonly string[] = [
   'bin/keys',
   'tools/plan/battery-log',
   'tools/flash/sd',
   'tools/{compare,explore,replay}/command',
-  'tools/sim/{command,outcomes,swarm-file}',
+  'tools/sim/{capacity,command,outcomes,swarm-file}',
   'firmware/member/{dock-doubt,member-settings,queues,redundancy,relearn,restarted-program,simulated-motors,upkeep}',
   'firmware/radio/udp/swarm',
   'firmware/telemetry/{gateway/reports/air,vda5050/stop-charging}',
@@ -24,7 +24,7 @@ export const SLOW_UNIT_TESTS: readonly string[] = [
   'scripts/release',
   'sim/{block-working,clear-floor,forks,join-by-tool,left-on-pad,maintenance,stranded,stuck-on-pad}',
   'sim/{batteries,battery-log/import,charging,charging-rules/activity,charging-rules/top-up,fleet,parking}',
-  'sim/testing/virtual-time',
+  'sim/{blocked-corridor,many-pads,radios/site,testing/virtual-time,waking}',
   'sim/{anonymous,cards-exchanged,checks/charges,checks/exceptions,corridors,determinism,faults/each-fault}',
   'sim/{campaign/edits,campaign/growth,run/logical-times,run/zones}',
   'src/roles/{full-below-target,robot-care,robot-state,robot-turns,robot/charge-session}',
@@ -44,13 +44,12 @@ export const AREAS: Readonly<Record<string, readonly string[]>> = {
     'integration/processes/calm',
     'integration/processes/first-robot',
     'integration/processes/kills',
-    'integration/processes/newest-release',
-    'integration/processes/notify',
     'integration/processes/stop',
     'integration/python/supply',
     'integration/scripts/promised',
   ],
   unit: [],
+  slow: [],
   seeds: ['sim/seeds/*'],
   faults: ['sim/campaign/*', 'sim/bodies.campaign'],
   mutants: ['{mutants,sim/explore}/*', 'system/sim/explore/*'],
@@ -58,7 +57,7 @@ export const AREAS: Readonly<Record<string, readonly string[]>> = {
     '{monitor,firmware/telemetry}/**/*',
     'integration/{monitor,peers,firmware/telemetry,sim/tour}/**/*',
     'integration/bin/{monitor,top}',
-    'integration/processes/{monitor,demo-page,nats-cluster,vda5050,program-output,several-alarms,alarm-fixes,problem-sensor}',
+    'integration/processes/{monitor,demo-page,nats-cluster,notify,vda5050,program-output,several-alarms,alarm-fixes,problem-sensor}',
     'nightly/rabbitmq',
   ],
   bench: ['integration/bin/bench-turn', 'system/{boards/bench-turn,machines/remote-bench}'],
@@ -106,7 +105,7 @@ export function matchesPattern(file: string, pattern: string): boolean {
 
 export function areaOf({ file, project }: TestFile): string | undefined {
   const matches = (pattern: string) => matchesPattern(file, pattern);
-  if (project === 'unit') return SLOW_UNIT_TESTS.some(matches) ? 'gate' : 'unit';
+  if (project === 'unit') return SLOW_UNIT_TESTS.some(matches) ? 'slow' : 'unit';
   return Object.keys(AREAS).find((name) => AREAS[name]!.some(matches));
 }
 

@@ -16,6 +16,7 @@ jobs:
       matrix:
         command:
           - .ci/run
+          - .ci/full slow
           - .ci/full seeds
           - .ci/full faults
           - .ci/full mutants

@@ -31,7 +31,7 @@ test('every pattern adds a file to its area, so a renamed file cannot leave the 
   const unused = Object.entries(AREAS).flatMap(([name, area]) =>
     area.filter(isUnused(name, false)),
   );
-  expect([...unused, ...SLOW_UNIT_TESTS.filter(isUnused('gate', true))]).toEqual([]);
+  expect([...unused, ...SLOW_UNIT_TESTS.filter(isUnused('slow', true))]).toEqual([]);
 });
 
 test('the scheduled workflow and CONTRIBUTING.md list every area', () => {
