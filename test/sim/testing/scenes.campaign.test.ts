@@ -91,3 +91,10 @@ robot: { diameter: 0.35, speed: 0.9 }`;
   }
   expect(floor.failures).toEqual([]);
 });
+
+test('a rover that ends a long patrol where it began is not stuck', async () => {
+  const { config } = await makeProject(scratch, 'rover');
+  using floor = await simulate({ config, seed: 1 });
+  await floor.run('17min');
+  expect(floor.failures).toEqual([]);
+});
