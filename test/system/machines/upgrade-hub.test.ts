@@ -13,8 +13,9 @@ let links: string[];
 const brokerFolder = () => site.board('p1').run('readlink /etc/roost-broker');
 
 /** Omits the texts, which change when a charge in progress ends. */
-async function logbook(): Promise<string[]> {
-  const { entries } = JSON.parse((await site.run('roost logs r1 --since yesterday --json')).stdout);
+async function logbook(roost = 'roost'): Promise<string[]> {
+  const { stdout } = await site.run(`${roost} logs r1 --since yesterday --json`);
+  const { entries } = JSON.parse(stdout);
   return entries.map(({ id, atMs }: { id: string; atMs: number }) => `${id} at ${atMs}`);
 }
 
@@ -28,7 +29,7 @@ test('robots charge with 0.7.0', async () => {
 });
 
 test('one flash upgrades the hub, and keeps its secrets, link and history', async () => {
-  const [sums, entries] = [await site.run(SUMS), await logbook()];
+  const [sums, entries] = [await site.run(SUMS), await logbook('~/old/bin/roost')];
   const { stdout, stderr } = await site.run('roost flash --all');
   expect(stderr).not.toMatch(/\bwarn/i);
   links = links.map((link) => link.replace('http:', 'https:'));
