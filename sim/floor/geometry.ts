@@ -118,3 +118,6 @@ export function castRay({ sides, circles, radius }: Scene, at: Point, angle: num
   }
   return nearest;
 }
+
+/** In radians. Files and the library state angles in degrees. */
+export const DEGREE = Math.PI / 180;

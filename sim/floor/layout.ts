@@ -3,6 +3,7 @@
 import type { Description } from './description.ts';
 import {
   bearing,
+  DEGREE,
   distance,
   offset,
   type Point,
@@ -83,7 +84,7 @@ export function layOut(
     at:
       starts[id]?.at ??
       inRow(at, robots.length, width / robots.length, depth - scale * USUAL.home.fromWall),
-    heading: starts[id]?.heading === undefined ? DOWN : (starts[id].heading * Math.PI) / 180,
+    heading: starts[id]?.heading === undefined ? DOWN : starts[id].heading * DEGREE,
   });
   return {
     room: upright([origin[0] + width / 2, origin[1] + depth / 2], [width, depth]),

@@ -1,6 +1,7 @@
 /** How each mishap chooses its victim and its moment. A script yields to let one step of the room pass. */
 
 import { distance, offset, type Pose } from '../floor/geometry.ts';
+import { DEGREE } from '../floor/index.ts';
 import type { RandomStream } from '../world/random-stream.ts';
 import type { Computer } from './computer.ts';
 import type { MishapKind } from './mishap-kinds.ts';
@@ -62,7 +63,7 @@ function isFree({ computers, floor }: Simulation, id: string, { at }: Pose): boo
 }
 
 function place(floor: Simulation, id: string, { at, heading }: Pose): void {
-  floor.robot(id).place(...at, (heading * 180) / Math.PI);
+  floor.robot(id).place(...at, heading / DEGREE);
 }
 
 /** A dock that the robot fits. */

@@ -1,5 +1,6 @@
 /** Keeps the last minutes of a run for its report. */
 
+import { DEGREE } from '../floor/index.ts';
 import type { Simulation } from './simulation.ts';
 
 export interface Frame {
@@ -36,7 +37,7 @@ export class Recorder {
       ({ rover: { at, heading, pack }, order, state }): Frame['robots'][number] => [
         Number(at[0].toFixed(3)),
         Number(at[1].toFixed(3)),
-        Math.round((heading * 180) / Math.PI),
+        Math.round(heading / DEGREE),
         Math.round(pack.percent),
         state ? (pack.isCharging ? 'charge' : order.do) : 'off',
       ],

@@ -1,6 +1,7 @@
 /** A robot as a test sees it: where it truly is, and the mishaps that can happen to it. */
 
 import { wrap } from '../floor/geometry.ts';
+import { DEGREE } from '../floor/index.ts';
 import { SENSOR_DEFECTS, type SensorDefect, type SensorName } from '../floor/sensors.ts';
 import type { Computer } from './computer.ts';
 
@@ -37,8 +38,6 @@ export interface MishapPorts {
   cutLink(id: string): Repair;
 }
 
-const RADIANS = Math.PI / 180;
-
 export function simulatedRobot(
   computer: Computer,
   { begin, cutLink }: MishapPorts,
@@ -47,7 +46,7 @@ export function simulatedRobot(
   return {
     id,
     get position() {
-      return { x: rover.at[0], y: rover.at[1], heading: wrap(rover.heading) / RADIANS };
+      return { x: rover.at[0], y: rover.at[1], heading: wrap(rover.heading) / DEGREE };
     },
     get battery() {
       return rover.pack.percent;
@@ -92,10 +91,10 @@ export function simulatedRobot(
     reboot() {
       this.switchOff()();
     },
-    place(x, y, heading = rover.heading / RADIANS) {
+    place(x, y, heading = rover.heading / DEGREE) {
       if (![x, y, heading].every(Number.isFinite))
         throw new TypeError('place takes x and y in meters, and an optional heading in degrees');
-      rover.place([x, y], heading * RADIANS);
+      rover.place([x, y], heading * DEGREE);
       begin(`a person puts ${id} at [${x.toFixed(2)}, ${y.toFixed(2)}]`, () => {})();
     },
   };

@@ -6,7 +6,7 @@ import { voltsOfPercent } from '../../../hardware/drivers/battery-curve.ts';
 import { devicePin } from '../../../hardware/link/pins.ts';
 import type { RandomStream } from '../../world/random-stream.ts';
 import type { Pins, WheelPins } from '../description.ts';
-import { castRay, clamp, distanceToSegment, offset, type Point } from '../geometry.ts';
+import { castRay, clamp, DEGREE, distanceToSegment, offset, type Point } from '../geometry.ts';
 import type { Layout } from '../layout.ts';
 import type { Rover } from '../rover.ts';
 import { FIRST_ANALOG, type FirmataModel } from './firmata.ts';
@@ -30,8 +30,12 @@ const RECESS = 0.04;
 const MAX_RANGE = 4;
 const NOISE_VOLTS = 0.005;
 
+/** Each step of the floor reads the same few pins. */
+const NUMBERS = new Map<string, number>();
+const parsePin = (name: string): number => devicePin(name.replace(/^(?=\d)/, 'D'));
+
 function numberOf(pin: number | string): number {
-  return typeof pin === 'number' ? pin : devicePin(pin.replace(/^(?=\d)/, 'D'));
+  return typeof pin === 'number' ? pin : NUMBERS.getOrInsertComputed(pin, parsePin);
 }
 
 function byNumber<Value>(pins: Readonly<Record<string, Value>> = {}): Map<number, Value> {
@@ -100,7 +104,7 @@ export class RoverWiring {
   private range(degrees: number): number {
     const { at, heading, sensors } = this.rover;
     const scene = sensors.look(true);
-    const length = castRay(scene, at, heading + (degrees * Math.PI) / 180);
+    const length = castRay(scene, at, heading + degrees * DEGREE);
     return clamp(length - scene.radius + RECESS, RECESS, MAX_RANGE);
   }
 
