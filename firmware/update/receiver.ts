@@ -7,6 +7,7 @@
  */
 
 import type { KeyObject } from 'node:crypto';
+import { sum } from '../../src/common/sum.ts';
 import { isChunkSigned, parseChunk, wantText } from './chunk.ts';
 import { Download, type DownloadOptions } from './download.ts';
 import type { BoardInstallation } from './installation.ts';
@@ -252,7 +253,7 @@ export class UpdateReceiver {
       }
     }
     await folder.keepOnly(new Set([...listSizes(order.value).keys(), ...lacking.keys()]));
-    this.total = [...lacking.values()].reduce((sum, bytes) => sum + bytes, 0);
+    this.total = sum([...lacking.values()]);
     // Each deployment has its own copy of the whole program.
     const programBytes = program === undefined ? 0 : totalBytes(program);
     const needed = COPIES * this.total + programBytes + SPARE_BYTES;

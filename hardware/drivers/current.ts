@@ -4,6 +4,7 @@
  * interface.
  */
 
+import { sum } from '../../src/common/sum.ts';
 import type { AnalogCurrentBoard } from '../board/board.ts';
 import type { LiveBoard } from '../link/board-link.ts';
 import { analogChannel } from '../link/pins.ts';
@@ -88,5 +89,5 @@ export function ampsOf(
 
 function mean(samples: readonly number[]): number | null {
   if (samples.length === 0) return null;
-  return samples.reduce((sum, sample) => sum + sample, 0) / samples.length;
+  return sum(samples) / samples.length;
 }

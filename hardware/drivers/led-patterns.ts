@@ -2,6 +2,7 @@
  * The blink patterns of the status LED of a robot or a pad. They are distinguishable at a glance,
  * and only the fault pattern is irregular.
  */
+import { sum } from '../../src/common/sum.ts';
 
 export type LedPattern = 'dark' | 'slow' | 'double' | 'fast' | 'solid' | 'fault';
 
@@ -52,7 +53,7 @@ export function ledAt(
 ): { readonly lit: boolean; readonly forMs: number | null } {
   const beats = LED_BEATS[pattern];
   if (beats === null) return { lit: pattern === 'solid', forMs: null };
-  const cycleMs = beats.reduce((sum, ms) => sum + ms, 0);
+  const cycleMs = sum(beats);
   let leftMs = sinceMs % cycleMs;
   for (const [index, ms] of beats.entries()) {
     if (leftMs < ms) return { lit: index % 2 === 0, forMs: ms - leftMs };

@@ -5,6 +5,7 @@
  * The wheel scrolls the page unless the diagram has the focus or Ctrl is held. A vertical swipe
  * always scrolls, so that the diagram does not trap users on a phone.
  */
+import { sum } from '../../src/common/sum.ts';
 
 interface GestureListener {
   /** Null when the pointer leaves. */
@@ -52,7 +53,7 @@ export function listenToGestures(element: HTMLElement, listener: GestureListener
     const spread = spreadOf(fingers);
     if (spread === null || spreadPx === null) listener.onDrag(x - before);
     else {
-      const middle = [...fingers.values()].reduce((sum, each) => sum + each, 0) / fingers.size;
+      const middle = sum([...fingers.values()]) / fingers.size;
       listener.onZoom(spreadPx / spread, middle);
     }
     spreadPx = spread;

@@ -2,6 +2,7 @@
  * Compares charging settings over the same week: empty batteries, work time and waits. A central
  * dispatcher and the no-waiting limit show how much better any rule could be.
  */
+import { sum } from '../../src/common/sum.ts';
 import {
   POLICY_NAMES,
   type PolicyName,
@@ -110,7 +111,7 @@ export function bestDispatch(
 ): DispatchResult {
   const tried = DISPATCH_RULES.map((rule) => dispatch(week, { ...rule, ...variant }));
   const excess = ({ waitsMs }: DispatchResult): number => Math.max(0, waitsMs.length - maxVisits);
-  const work = ({ workShares }: DispatchResult): number => workShares.reduce((a, b) => a + b, 0);
+  const work = ({ workShares }: DispatchResult): number => sum(workShares);
   return tried.sort(
     (a, b) => excess(a) - excess(b) || a.ranEmpty - b.ranEmpty || work(b) - work(a),
   )[0]!;
@@ -142,7 +143,7 @@ function figuresOf({
   const waits = waitsMs.length > 0 ? waitsMs : [0];
   return {
     ranEmpty,
-    workShare: workShares.reduce((sum, share) => sum + share, 0) / workShares.length,
+    workShare: sum(workShares) / workShares.length,
     leastWorkShare: Math.min(...workShares),
     visits: waitsMs.length,
     waitP50Ms: quantile(waits, 0.5),

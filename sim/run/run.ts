@@ -3,6 +3,7 @@
  * the same code gives the same run, event by event.
  */
 
+import { sum } from '../../src/common/sum.ts';
 import { SOMETIMES, type SometimesCounts } from '../checks/sometimes.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { EXCEPTIONS, type ExceptionCounts } from '../world/exceptions.ts';
@@ -123,7 +124,6 @@ export function combineResults(zones: readonly RunResult[]): RunResult {
 
 export function combineCounts(parts: readonly RunCounts[]): Required<RunCounts> {
   const all = <Key extends keyof RunCounts>(key: Key) => parts.map((part) => part[key]);
-  const sum = (counts: number[]): number => counts.reduce((total, count) => total + count, 0);
   const situations = parts.map((part) => part.situations ?? part.exceptions);
   return {
     exceptions: sumCounts(EXCEPTIONS, all('exceptions')),

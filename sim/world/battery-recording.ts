@@ -1,4 +1,5 @@
 /** A real battery, as a log has shown it. The simulator plays it from the current true level. */
+import { sum } from '../../src/common/sum.ts';
 
 /** `level` is the true charge and `reading` what the gauge showed, both in percent. */
 export type RecordedSample = readonly [seconds: number, level: number, reading: number];
@@ -39,7 +40,7 @@ export function secondAt(part: RecordedPart, level: number): number {
 /** The mean time that these parts take from one level to another. */
 export function meanMs(parts: readonly RecordedPart[], from: number, to: number): number {
   const seconds = parts.map(completed).map((part) => secondAt(part, to) - secondAt(part, from));
-  return (1000 * seconds.reduce((sum, one) => sum + one, 0)) / parts.length;
+  return (1000 * sum(seconds)) / parts.length;
 }
 
 /** Chargers deliver their full current up to this level. */

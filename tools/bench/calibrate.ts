@@ -6,6 +6,7 @@
 import type { Path } from '../../firmware/config/index.ts';
 import type { AnalogCurrentBoard, CurrentBoard } from '../../hardware/board/board.ts';
 import { calibratedRatio } from '../../hardware/drivers/battery-calibration.ts';
+import { sum } from '../../src/common/sum.ts';
 import { writeCalibration } from './board-file.ts';
 import type { PadBench } from './boards/pad-bench.ts';
 import type { RobotBench } from './boards/robot-bench.ts';
@@ -173,5 +174,5 @@ async function average(context: BenchContext, read: () => number | null): Promis
     if (value !== null) values.push(value);
   }
   if (context.isStopped() || values.length < MIN_READINGS) return null;
-  return values.reduce((sum, value) => sum + value, 0) / values.length;
+  return sum(values) / values.length;
 }

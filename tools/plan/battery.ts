@@ -24,6 +24,7 @@ import {
   settingText,
 } from '../../sim/file/index.ts';
 import { BATTERY_PRESETS, type Battery } from '../../sim/index.ts';
+import { sum } from '../../src/common/sum.ts';
 import { allRobots } from '../../src/protocol/index.ts';
 import { usageError } from '../cli/errors.ts';
 
@@ -87,7 +88,7 @@ export function logBytes(zone: SwarmConfig): number {
     const stats = statSync(log);
     return stats.isFile() || stats.isDirectory() ? stats.size : Number.POSITIVE_INFINITY;
   });
-  return sizes.reduce((sum, size) => sum + size, 0);
+  return sum(sizes);
 }
 
 /** Robots beyond those of the file have the zone's battery, or else that of its last robot. */

@@ -1,5 +1,6 @@
 /** Computes the increase in a member's frame counters, which reset when the member restarts. */
 
+import { sum } from '../../../src/common/sum.ts';
 import type { Reported } from '../telemetry.ts';
 
 export interface CounterIncrease {
@@ -37,8 +38,7 @@ export function increaseOf(
       0,
       countOf(after.dropped, reason) - (isNew ? 0 : countOf(before.dropped, reason)),
     );
-  const total = (counts: Counts = NONE) =>
-    Object.values(counts).reduce((sum, count) => sum + count, 0);
+  const total = (counts: Counts = NONE) => sum(Object.values(counts));
   const taken = total(after.heard) - (isNew ? 0 : total(before.heard));
   return { sent, misfits, taken };
 }

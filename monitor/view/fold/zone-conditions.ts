@@ -1,5 +1,6 @@
 /** Alarm conditions of a whole zone: a fork, no leader, two leaders, lost links and mismatched keys. */
 
+import { sum } from '../../../src/common/sum.ts';
 import { advise, FLASH_ALL } from '../../../src/protocol/fix.ts';
 import { type AlarmCode, alarmFix, alarmText, codesWith } from '../../../src/protocol/index.ts';
 import { ALL_LINKS_DOWN, alarmId, type MonitorCode } from '../alarm-records.ts';
@@ -271,5 +272,5 @@ function padsNeeded(robots: readonly RobotFacts[]): number {
   const shares = robots.flatMap(({ runSeconds, chargeSeconds }) =>
     runSeconds && chargeSeconds ? chargeSeconds / (runSeconds + chargeSeconds) : [],
   );
-  return (robots.length * shares.reduce((sum, share) => sum + share, 0)) / (shares.length || 1);
+  return (robots.length * sum(shares)) / (shares.length || 1);
 }

@@ -1,4 +1,5 @@
 /** Measures an algorithm's cost and latency without faults. */
+import { sum } from '../../../src/common/sum.ts';
 import { type Traffic, trafficSince } from '../../air/traffic.ts';
 import { fairness, quantile } from '../../report/statistics.ts';
 import type { Contender } from '../baselines/exclusion/contenders.ts';
@@ -80,7 +81,7 @@ export function measureAlone(contender: Contender, setup: RunSetup): Alone {
   const delays = entries.map(({ wantedMs, enteredMs }) => enteredMs - wantedMs);
   return {
     aloneFramesPerEntry: traffic.frames / entries.length,
-    clientDelayMs: delays.reduce((sum, delay) => sum + delay, 0) / delays.length,
+    clientDelayMs: sum(delays) / delays.length,
   };
 }
 

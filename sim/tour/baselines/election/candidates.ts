@@ -1,4 +1,5 @@
 /** The table of compared election algorithms: the textbook ones and Roost's. */
+import { sum } from '../../../../src/common/sum.ts';
 import { MAX_ROBOTS, type MessageKind } from '../../../../src/protocol/index.ts';
 import type { Crypto } from '../../../../src/wire/crypto.ts';
 import { Tally } from '../../../run/tally.ts';
@@ -73,7 +74,7 @@ function roostElection(
     air: swarm.air,
     get frames() {
       const sent = KINDS.map((kind) => tally.frames.get(kind) ?? 0);
-      return copies * sent.reduce((sum, count) => sum + count);
+      return copies * sum(sent);
     },
     crash: (robot) => host(robot).crash('compared', false),
     start: (robot) => host(robot).start(),
