@@ -6,6 +6,7 @@ import {
   type NameIn,
   OFF_DOCK_SOURCES,
   POLICY_NAMES,
+  type ScheduleEntry,
   type Scope,
 } from '../../src/roles/charging/index.ts';
 import { optional } from '../settings/schema-kit.ts';
@@ -60,11 +61,15 @@ export const scheduleSchema = z
   .array(
     z
       .strictObject({
-        from: timeOfDay('The start time of the window, in 24-hour format.', '04:00'),
+        from: timeOfDay('The start time of the window, in 24-hour format.', '04:00').optional(),
         to: timeOfDay(
           'The end time of the window, in 24-hour format. A time earlier than the start time is on the next day.',
           '06:00',
-        ),
+        ).optional(),
+        by: timeOfDay(
+          'Instead of from and to: the time at which every robot should have the level chargeTo.',
+          '07:00',
+        ).optional(),
         days: daysSchema.optional(),
         ...windowLevels,
         park: optional(
@@ -80,7 +85,7 @@ export const scheduleSchema = z
   })
   .meta({
     description:
-      'Time windows that change the charging levels or park the robots. Where windows overlap, the later entry takes precedence.',
+      'Deadlines for a level, and time windows that change the charging levels or park the robots. Where windows overlap, the later entry takes precedence.',
     examples: [[EXAMPLE_WINDOW]],
     maxItems: MAX_WINDOWS,
   });
@@ -101,7 +106,8 @@ export const chargingSchema = optional(
     ),
     offDock,
     ...numbersIn('swarm'),
-    schedule: scheduleSchema.optional(),
+    // validate-charging.ts ensures that each entry is a complete window or deadline.
+    schedule: (scheduleSchema as unknown as z.ZodType<ScheduleEntry[]>).optional(),
     timeZone: timeZoneSchema.optional(),
   }),
   'When robots charge, and which robot goes first. By default, a robot requests a pad at 35 %, charges to 90 %, and is critical at 10 %.',

@@ -103,7 +103,7 @@ export {
   isWholeBattery,
 } from './battery-list.ts';
 export { parseBoard, readBoardFile } from './board-file.ts';
-export { levelSchema, robotChargingSchema } from './charging-entry.ts';
+export { levelSchema, robotChargingSchema, scheduleSchema } from './charging-entry.ts';
 export { compileSwarm } from './compile.ts';
 export { deriveSettings, isDerivedAddress } from './derived-settings.ts';
 export { boardSchemaJson, jsonSchemaText, schemaJson } from './file-schema.ts';

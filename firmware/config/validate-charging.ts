@@ -35,7 +35,11 @@ export function validateCharging(
   value: unknown,
   robots: readonly Path[] = robotLayers(value),
 ): Finding[] {
-  return [...firstContradictions(value, robots), ...windowMistakes(value)];
+  return [
+    ...firstContradictions(value, robots),
+    ...incompleteEntries(value),
+    ...windowMistakes(value),
+  ];
 }
 
 /** A mistake in the swarm's levels would otherwise be repeated for each robot and window. */
@@ -101,6 +105,22 @@ function merged(value: unknown, layers: readonly Path[]): [Merged, Merged, Merge
     const layer = layers.findLast((path) => levelAt(value, path, key) !== undefined) ?? SWARM;
     return { key, layer, percent: levelAt(value, layer, key) ?? defaults[key] ?? 0 };
   }) as [Merged, Merged, Merged, Merged];
+}
+
+/** An entry is either a window or a deadline. */
+function incompleteEntries(value: unknown): Finding[] {
+  return listAt(value, SCHEDULE).flatMap((entry, index): Finding[] => {
+    if (!isMapping(entry)) return [];
+    const path = [...SCHEDULE, index];
+    const needed = 'by' in entry ? ['by', 'chargeTo'] : ['from', 'to'];
+    const missing = needed.find((key) => !(key in entry));
+    const fix =
+      'use from and to for a window, or a deadline such as { by: "07:00", chargeTo: 100 }';
+    if (missing) return [{ path, what: `${missing} is missing`, fix }];
+    const other = Object.keys(entry).find((key) => ![...needed, 'days'].includes(key));
+    if (!('by' in entry) || other === undefined) return [];
+    return [{ path: [...path, other], what: `a deadline cannot have ${other}`, fix }];
+  });
 }
 
 function windowMistakes(value: unknown): Finding[] {
@@ -214,9 +234,9 @@ function robotLayers(value: unknown): Path[] {
 /** Empty unless the whole schedule matches its schema. */
 function windowsOf(value: unknown): { path: Path; window: ScheduleWindow }[] {
   if (!scheduleSchema.safeParse(valueAt(value, SCHEDULE)).success) return [];
-  return listAt(value, SCHEDULE).map((window, index) => {
-    return { path: [...SCHEDULE, index], window: window as ScheduleWindow };
-  });
+  return (listAt(value, SCHEDULE) as ScheduleWindow[])
+    .map((window, index) => ({ path: [...SCHEDULE, index], window }))
+    .filter(({ window }) => window.from && window.to);
 }
 
 /** Each combination of windows that is active at some time of the week. */

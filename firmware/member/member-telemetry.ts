@@ -186,6 +186,7 @@ function openLocalTelemetry(
     names,
     ring,
     nowMs: () => timeline.nowMs,
+    timeZone: () => options.settings.current.timeZone,
     log,
     moment: () => stateFields({ t: clock.wallMs(), mono: clock.monoMs(), health: health() }),
     onCommand(command) {

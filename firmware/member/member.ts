@@ -336,8 +336,7 @@ class MemberProcess implements RunningMember, ResourceListener {
     const input = this.resources.report();
     const offPad = input.type === 'body' && input.report.place === 'away';
     const reason = durable.boot === 0 ? 'first start' : 'restart';
-    const levels = this.resources.startSchedule();
-    this.feed({ type: 'start', offPad, reason, ...(levels && { levels }) });
+    this.feed({ type: 'start', offPad, reason, ...this.resources.startSchedule() });
     this.feed(this.resources.report());
     this.resources.noteRoleStarted();
     const { roster, timing } = this.options.config;

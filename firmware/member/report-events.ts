@@ -10,6 +10,7 @@ import {
   waitedText,
 } from '../../src/runtime/logbook-text.ts';
 import { exitText, readWait, waitSentence, waitText } from '../../src/runtime/reason-text.ts';
+import { requestText } from '../../src/runtime/request-text.ts';
 import type { TraceRecord } from '../../src/runtime/trace.ts';
 import type { Log } from '../platform/log.ts';
 
@@ -136,6 +137,11 @@ function reportEvent(log: Log, record: TraceRecord, at: string): void {
       break;
     case 'readmit':
       log.info(`${record.robot} keeps the turn on ${at} that it had before the restart`);
+      break;
+    case 'charge':
+      log[record.status === 'missed' ? 'warn' : 'info'](
+        `request to charge: ${requestText(record)}`,
+      );
       break;
     case 'wake':
       if (record.seconds === 0) log.info(`stopped waking the robot on pad ${pad}`);

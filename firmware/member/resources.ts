@@ -11,7 +11,7 @@ import {
   notesOf,
 } from '../../src/protocol/index.ts';
 import type { LevelOverrides } from '../../src/roles/charging/index.ts';
-import type { BodyReport, PadReport, RoleInput } from '../../src/roles/index.ts';
+import type { BodyReport, Calendar, PadReport, RoleInput } from '../../src/roles/index.ts';
 import { hideCredentials } from '../../src/runtime/credentials.ts';
 import { DiskWatch } from '../../src/runtime/disk-watch.ts';
 import { stateStore } from '../../src/runtime/durable-file.ts';
@@ -98,8 +98,8 @@ export interface MemberResources {
   noteRoleStarted(): void;
   /** Sends all later reports to this listener. Use `report` to catch up on earlier ones. */
   attach(listener: ResourceListener): void;
-  /** Returns the schedule's current levels, and sends later ones to the listener. Call it once. */
-  startSchedule(): LevelOverrides | null;
+  /** Returns the schedule's current inputs, and sends later ones to the listener. Call it once. */
+  startSchedule(): { readonly levels?: LevelOverrides; readonly calendar?: Calendar };
   close(): Promise<void>;
 }
 
@@ -258,16 +258,21 @@ export async function openResources(options: ResourceOptions): Promise<MemberRes
         listener = given;
       },
       startSchedule() {
-        if (!robot || closers.length === 0) return null;
+        if (!robot || closers.length === 0) return {};
         let levels: LevelOverrides | null = null;
         const onLevels = (next: LevelOverrides | null): void => {
           levels = next;
           listener?.feed({ type: 'levels', levels });
         };
+        let calendar!: Calendar;
+        const onCalendar = (next: Calendar): void => {
+          calendar = next;
+          listener?.feed({ type: 'calendar', calendar });
+        };
         const follow = (): (() => void) =>
           followSchedule(
             settings.current,
-            { wallMs: platform.wallMs, awaitsTimeServer, timers, log, onLevels },
+            { wallMs: platform.wallMs, awaitsTimeServer, timers, log, onLevels, onCalendar },
             levels,
           );
         let stop = follow();
@@ -276,7 +281,7 @@ export async function openResources(options: ResourceOptions): Promise<MemberRes
           stop();
           stop = follow();
         });
-        return levels;
+        return { calendar, ...(levels !== null && { levels }) };
       },
     };
   } catch (error) {

@@ -8,17 +8,18 @@ import { isDeepStrictEqual } from 'node:util';
 import {
   type LevelOverrides,
   MINUTES_PER_DAY,
+  nextDeadline,
   overridesAt,
-  WEEKDAYS,
-  type Weekday,
+  parkedMinutes,
+  type ScheduleEntry,
 } from '../../src/roles/charging/index.ts';
+import type { Calendar } from '../../src/roles/index.ts';
+import { isClockSet, localTime, timeText, wallMsOf } from '../platform/local-time.ts';
 import type { Log } from '../platform/log.ts';
 import type { Timers } from '../platform/timer.ts';
 import type { ChargingConfig } from '../settings/swarm-config.ts';
 
 const MINUTE_MS = 60_000;
-/** A board without a real-time clock starts in 1970 or 2000, until it reaches a time server. */
-const EARLIEST_PLAUSIBLE_MS = Date.UTC(2020, 0);
 /** After a boot, the network needs time to reach a time server. */
 const MINUTES_TO_SYNCHRONIZE = 5;
 /** systemd-timesyncd reports here. The sandbox forbids asking the kernel. */
@@ -36,16 +37,17 @@ interface SchedulePorts {
   readonly log: Pick<Log, 'info' | 'warn'>;
   /** Called when the overrides change. */
   onLevels(levels: LevelOverrides | null): void;
+  /** Called with every reading, also without a schedule, because stored requests need the time. */
+  onCalendar(calendar: Calendar): void;
 }
 
 /** Returns a function that stops following the schedule. `before` is what another schedule left in effect. */
 export function followSchedule(
   { schedule = [], timeZone }: Pick<ChargingConfig, 'schedule' | 'timeZone'>,
-  { wallMs, awaitsTimeServer, timers, log, onLevels }: SchedulePorts,
+  { wallMs, awaitsTimeServer, timers, log, onLevels, onCalendar }: SchedulePorts,
   before: LevelOverrides | null = null,
 ): () => void {
-  if (schedule.length === 0 && before === null) return () => {};
-  const format = localTimeFormat(timeZone, log);
+  const zone = schedule.length > 0 ? knownZone(timeZone, log) : undefined;
   let levels = before;
   let wasClockSet = true;
   let minutes = 0;
@@ -54,56 +56,59 @@ export function followSchedule(
     const nowMs = wallMs();
     const untilNextMinuteMs = (Math.floor(nowMs / MINUTE_MS) + 1) * MINUTE_MS - nowMs;
     timer = timers.setTimeout(update, untilNextMinuteMs, { unref: true });
-    const isClockSet = nowMs >= EARLIEST_PLAUSIBLE_MS;
-    if (wasClockSet && !isClockSet)
+    const now = schedule.length > 0 && isClockSet(nowMs) ? localTime(nowMs, zone) : null;
+    if (wasClockSet && !now && schedule.length > 0)
       log.warn(
         `schedule: ignored until the system clock is set (it shows the year ${new Date(nowMs).getUTCFullYear()})`,
       );
-    wasClockSet = isClockSet;
+    wasClockSet = now !== null;
     // A Raspberry Pi resumes from the time at which it was switched off, which looks plausible.
-    if (minutes++ === MINUTES_TO_SYNCHRONIZE && isClockSet && awaitsTimeServer())
+    if (minutes++ === MINUTES_TO_SYNCHRONIZE && now && awaitsTimeServer())
       log.warn(
-        `schedule: the clock is not synchronized, and shows ${format.format(nowMs)}; if that is wrong, give this board a time server or a clock battery`,
+        `schedule: the clock is not synchronized, and shows ${timeText(now)}; if that is wrong, give this board a time server or a clock battery`,
       );
-    const next = isClockSet ? overridesAt(schedule, minuteOfWeek(format, nowMs)) : null;
+    onCalendar({ wallMs: nowMs, ...(now && upcoming(schedule, now)) });
+    const next = now && overridesAt(schedule, minuteOfWeek(now));
     if (isDeepStrictEqual(next, levels)) return;
     levels = next;
     const texts = Object.entries(next ?? {}).map(([key, value]) =>
       typeof value === 'number' ? `${key} ${value} %` : `${key}: ${value}`,
     );
-    const { timeZone: zone } = format.resolvedOptions();
-    log.info(
-      `schedule: using ${texts.join(', ') || 'the default levels'} (${format.format(nowMs)}, ${zone})`,
-    );
+    const time = now ? ` (${timeText(now)}, ${now.timeZoneId})` : '';
+    log.info(`schedule: using ${texts.join(', ') || 'the default levels'}${time}`);
     onLevels(next);
   };
   update();
   return () => timers.clearTimeout(timer);
 }
 
-function localTimeFormat(
-  timeZone: string | undefined,
-  log: SchedulePorts['log'],
-): Intl.DateTimeFormat {
-  const fields = {
-    weekday: 'short',
-    hour: '2-digit',
-    minute: '2-digit',
-    hourCycle: 'h23',
-  } as const;
+function upcoming(
+  schedule: readonly ScheduleEntry[],
+  now: Temporal.ZonedDateTime,
+): Omit<Calendar, 'wallMs'> {
+  const start = now.toPlainDateTime().round({ smallestUnit: 'minute', roundingMode: 'floor' });
+  const msAfter = (minutes: number): number => wallMsOf(start.add({ minutes }), now.timeZoneId);
+  const next = nextDeadline(schedule, minuteOfWeek(now));
+  const parked = parkedMinutes(schedule, minuteOfWeek(now));
+  const name = next && timeText(start.add({ minutes: next.inMinutes }));
+  return {
+    ...(name && { deadline: { name, untilMs: msAfter(next.inMinutes), to: next.to } }),
+    ...(parked && { parkedUntilMs: msAfter(parked) }),
+  };
+}
+
+function knownZone(timeZone: string | undefined, log: SchedulePorts['log']): string | undefined {
   try {
-    return new Intl.DateTimeFormat('en-US', { ...fields, timeZone });
+    return timeZone && localTime(0, timeZone).timeZoneId;
   } catch {
     // A compiled configuration was validated on another computer, which may know newer zones.
     log.warn(
       `schedule: this version of Node.js does not support the time zone ${timeZone}; using the system time zone`,
     );
-    return new Intl.DateTimeFormat('en-US', fields);
+    return undefined;
   }
 }
 
-function minuteOfWeek(format: Intl.DateTimeFormat, wallMs: number): number {
-  const parts = new Map(format.formatToParts(wallMs).map(({ type, value }) => [type, value]));
-  const day = WEEKDAYS.indexOf(parts.get('weekday')!.toLowerCase() as Weekday);
-  return day * MINUTES_PER_DAY + Number(parts.get('hour')) * 60 + Number(parts.get('minute'));
+function minuteOfWeek({ dayOfWeek, hour, minute }: Temporal.ZonedDateTime): number {
+  return (dayOfWeek - 1) * MINUTES_PER_DAY + 60 * hour + minute;
 }

@@ -5,11 +5,7 @@ import type { PlugBoard } from '../../hardware/plug/board.ts';
 import type { Ros2Board } from '../../hardware/ros2/board.ts';
 import type { Roster, Timing } from '../../src/protocol/index.ts';
 import type { TimingProfile } from '../../src/radio/timing.ts';
-import type {
-  ChargingSettings,
-  NumbersIn,
-  ScheduleWindow,
-} from '../../src/roles/charging/index.ts';
+import type { ChargingSettings, NumbersIn, ScheduleEntry } from '../../src/roles/charging/index.ts';
 import type { StatedBattery } from '../../src/roles/index.ts';
 import { ORDER_NAMES } from '../../src/roles/member/orders.ts';
 import type { NotifyFormat } from './webhook-url.ts';
@@ -299,7 +295,7 @@ export interface BatterySetting {
 type Point = readonly [x: number, y: number];
 
 export interface ChargingConfig extends Omit<ChargingSettings, 'pads' | 'battery' | 'staleMs'> {
-  readonly schedule?: readonly ScheduleWindow[] | undefined;
+  readonly schedule?: readonly ScheduleEntry[] | undefined;
   /** The IANA time zone of the schedule. Absent means that each board uses its own. */
   readonly timeZone?: string | undefined;
   /** The robots that have settings of their own. Absent if there are none. */

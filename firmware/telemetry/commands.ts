@@ -7,13 +7,15 @@ import type { Command } from './command.ts';
 import { MEMBER_FORM, memberOrderOf } from './member-order.ts';
 
 /** The part of a command that the member needs to execute it. */
-export type BareCommand = Pick<Command, 'verb' | 'pad' | 'change' | 'zone' | 'moved'>;
+export type BareCommand = Pick<Command, 'verb' | 'pad' | 'change' | 'zone' | 'moved' | 'charge'>;
 
 /**
  * The form sent over the radio: `charge`, `release p1`, `member remove r3`, `travel hall-2`. A
- * release with `moved` is `moved r1` or `moved r1 p1`.
+ * release with `moved` is `moved r1` or `moved r1 p1`, and a request is `ask LEVEL MS NAME`, with 0
+ * or nothing for an absent part.
  */
-export function orderText({ verb, pad, change, zone, moved }: BareCommand): string {
+export function orderText({ verb, pad, change, zone, moved, charge }: BareCommand): string {
+  if (charge) return `ask ${charge.to ?? 0} ${charge.inMs ?? 0} ${charge.transaction ?? ''}`;
   const name = moved === undefined ? verb : `moved ${moved}`;
   const about = pad ?? change ?? zone ?? null;
   return about === null ? name : `${name} ${about}`;
@@ -23,6 +25,15 @@ export function orderText({ verb, pad, change, zone, moved }: BareCommand): stri
 export function orderOf(text: string): BareCommand | null {
   const [, moved, pad = null] = /^moved (\S+)(?: (.+))?$/.exec(text) ?? [];
   if (moved !== undefined) return { verb: 'release', pad, moved };
+  const [, to, inMs, name] = /^ask (100|\d\d?) (\d{1,9}) (\S*)$/.exec(text) ?? [];
+  if (to !== undefined) {
+    const charge = {
+      to: Number(to) || null,
+      inMs: Number(inMs) || null,
+      transaction: name || null,
+    };
+    return { verb: 'charge', pad: null, charge };
+  }
   const verb = ORDER_NAMES.find((one) => text === one || text.startsWith(`${one} `));
   if (verb === undefined) return null;
   if (text === verb) return { verb, pad: null };
@@ -58,7 +69,8 @@ export class Commands {
   }
 
   /** Executes an order. `done` is called once, with null or an error message. */
-  run({ verb, pad, change, zone, moved }: BareCommand, done: (error: string | null) => void): void {
+  run(command: BareCommand, done: (error: string | null) => void): void {
+    const { verb, pad, change, zone, moved, charge } = command;
     const index = pad === null ? null : this.padOf(pad);
     if (index === -1) {
       const pads = this.roster.pads.map(({ id }) => id).join(', ');
@@ -90,6 +102,7 @@ export class Commands {
       ...(index === null ? {} : { pad: index }),
       ...(member === undefined ? {} : { member }),
       ...(moved === undefined ? {} : { moved }),
+      ...(charge && { charge }),
     });
   }
 

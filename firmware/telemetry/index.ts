@@ -4,6 +4,7 @@
 
 export { serialNumber } from '../settings/serial-number.ts';
 export type { SignedName } from '../settings/swarm-config.ts';
+export { chargePayloadOf } from './charge-order.ts';
 export { type CommandReply, parseCommand } from './command.ts';
 export { commandSigner } from './command-signer.ts';
 export { mustBeSigned } from './command-verifier.ts';

@@ -12,6 +12,7 @@ import type { ServiceFrame } from '../../src/wire/service-frames.ts';
 import { systemRandom } from '../platform/random.ts';
 import type { SharedChannel } from '../radio/transport.ts';
 import { connectsToTelemetry, type SwarmConfig } from '../settings/swarm-config.ts';
+import { chargeOrderOf } from './charge-order.ts';
 import { CommandVerifier } from './command-verifier.ts';
 import type { Commands } from './commands.ts';
 import type { TelemetryExtension } from './extension.ts';
@@ -56,6 +57,8 @@ interface OpenTelemetryOptions extends TelemetryOptions {
   readonly ring: () => KeyRing;
   /** A monotonic clock. */
   readonly nowMs: () => number;
+  /** That of the swarm, which can change at run time. */
+  readonly timeZone?: (() => string | undefined) | undefined;
   /** The version of Roost, if known. */
   readonly version?: string | undefined;
   /** For a proxied member: how long the gateway waits for its next report. */
@@ -105,7 +108,15 @@ function contextOf(config: SwarmConfig, options: OpenTelemetryOptions): Extensio
     nowMs,
     random: platform?.random ?? systemRandom(),
     log,
-    execute: options.onCommand,
+    execute(command) {
+      if (command.verb !== 'charge' || command.pad !== null) return options.onCommand(command);
+      if (options.kind === 'pads' && (command.to ?? command.until))
+        return { status: 'error', error: 'only the charge of a robot accepts to and until' };
+      const clock = { wallMs: (platform?.wallMs ?? Date.now)(), timeZone: options.timeZone?.() };
+      const charge = options.kind === 'pads' ? undefined : chargeOrderOf(command, clock);
+      if (typeof charge === 'string') return { status: 'error', error: charge };
+      return options.onCommand({ ...command, ...(charge && { charge }) });
+    },
   });
   return {
     ...options,

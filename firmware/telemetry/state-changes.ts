@@ -22,6 +22,8 @@ type Fields = Unchecked<PadStatus> & Unchecked<Wait> & Unchecked<LinkStatus>;
 /** Overrides the fields whose changes are never worth a state of their own, on any link. */
 export const UNTRACKED_FIELDS = {
   admittedAtMs: undefined,
+  availableForSeconds: undefined,
+  availableInSeconds: undefined,
   batteryFacts: undefined,
   chargeSecondsLeft: undefined,
 } satisfies Unchecked<PublishedState>;
@@ -89,6 +91,7 @@ export class StateChanges {
       hasBattery: percent !== null,
       battery: this.stepOf(percent),
       waiting: wait,
+      requests: withoutCountdowns(others.requests),
       pads: listOf(pads).map((pad) =>
         this.isInvolved(pad, wait) ? pad : [pad.service, pad.needsController],
       ),
@@ -137,6 +140,11 @@ export class StateChanges {
     if (pad === id || holder === id || lease === id || pad === wait?.pad) return true;
     return Array.isArray(queue) && queue.includes(id);
   }
+}
+
+/** A state's `requests`, as far as a change is worth a state of its own. */
+export function withoutCountdowns(requests: unknown): readonly object[] {
+  return listOf(requests).map((request) => ({ ...request, secondsLeft: undefined }));
 }
 
 function isFields(value: unknown): value is Fields {

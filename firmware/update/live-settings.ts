@@ -6,7 +6,7 @@ import {
   type ChargingSettings,
   minuteOfDay,
   type NameIn,
-  type ScheduleWindow,
+  type ScheduleEntry,
   WEEKDAYS,
 } from '../../src/roles/charging/index.ts';
 import { robotCharging } from '../settings/defaults.ts';
@@ -16,7 +16,7 @@ import type { SwarmConfig } from '../settings/swarm-config.ts';
 export interface LiveSettings {
   /** The member's own levels. */
   readonly levels: Pick<ChargingSettings, NameIn<'window' | 'robot'>>;
-  readonly schedule: readonly ScheduleWindow[];
+  readonly schedule: readonly ScheduleEntry[];
   readonly timeZone?: string | undefined;
   /** Of all members, because a gateway publishes them for the others. */
   readonly names: NonNullable<SwarmConfig['names']>;
@@ -94,9 +94,10 @@ function areLevels(value: unknown): value is object {
 
 function isWindow(value: unknown): boolean {
   if (!isMapping(value)) return false;
-  const { from, to, days = [], park = false, ...levels } = value;
+  const { from, to, by, days = [], park = false, ...levels } = value;
+  const times = by === undefined ? [from, to] : 'chargeTo' in levels ? [by] : [null];
   return (
-    [from, to].every((time) => isText(time) && minuteOfDay(time) !== null) &&
+    times.every((time) => isText(time) && minuteOfDay(time) !== null) &&
     isListOf(days, (day) => WEEKDAYS.some((known) => known === day)) &&
     typeof park === 'boolean' &&
     areLevels(levels)

@@ -16,6 +16,7 @@ import {
   openClusterLink,
 } from '../../firmware/mqtt/index.ts';
 import {
+  chargePayloadOf,
   commandSigner,
   OutputClient,
   parseCommand,
@@ -151,6 +152,8 @@ export async function openMonitor(options: OpenMonitorOptions): Promise<OpenedMo
       files: options.files,
       tokens: options.tokens,
       tokenHelp: options.tokenHelp ?? '',
+      readCharge: (given) =>
+        chargePayloadOf(given, { wallMs: Date.now(), timeZone: zones[0]!.charging.timeZone }),
       mayBeProxied: options.mayBeProxied ?? false,
       tls: options.tls ?? null,
       replyWithinMs,

@@ -13,7 +13,7 @@ import {
   WHOLE,
 } from '../../src/common/shape.ts';
 import { MAX_PADS, MAX_ROBOTS } from '../../src/protocol/index.ts';
-import { type BatteryFacts, GAUGE_KINDS } from '../../src/roles/index.ts';
+import { type BatteryFacts, GAUGE_KINDS, type RequestStatus } from '../../src/roles/index.ts';
 import type { BridgeStatus, LinkStatus } from '../../src/runtime/member-state.ts';
 import type { WaitReport } from '../../src/runtime/reason-text.ts';
 import type { ProgramError, Software } from '../../src/runtime/software.ts';
@@ -107,6 +107,19 @@ const batteryFacts = someFields<BatteryFacts>({
   fullPercent: PERCENT,
 });
 
+const MAX_REQUESTS = 16;
+const request = someFields<RequestStatus>(
+  {
+    transaction: orNull(LINE),
+    to: orNull(PERCENT),
+    status: oneOf('open', 'late', 'reached', 'missed', 'canceled'),
+    cause: WORD,
+    secondsLeft: WHOLE,
+    battery: orNull(PERCENT),
+  },
+  ['transaction', 'to', 'status'],
+);
+
 export const MEMBER_STATE = someFields<MemberState>({
   // A member is still monitored if only its name is unusable.
   name: lenient(TEXT.map((name) => (isDisplayName(name) ? name : null))),
@@ -136,6 +149,11 @@ export const MEMBER_STATE = someFields<MemberState>({
   chargeSeconds: WHOLE,
   batteryFacts: lenient(batteryFacts),
   chargeSecondsLeft: WHOLE,
+  available: FLAG,
+  unavailableReason: WORD,
+  availableInSeconds: WHOLE,
+  availableForSeconds: WHOLE,
+  requests: lenient(list(request, MAX_REQUESTS)),
   working: FLAG,
   restReason: lenient(WORD),
   waiting: orNull(waiting),

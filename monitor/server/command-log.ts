@@ -6,7 +6,7 @@
 import type { JsonObject } from '../../src/common/json.ts';
 import { ORDER_NAMES } from '../../src/roles/index.ts';
 import { FLEET_MANAGER } from '../../src/runtime/logbook-text.ts';
-import { parseSignature } from '../../src/wire/command-signature.ts';
+import { commandName, parseSignature } from '../../src/wire/command-signature.ts';
 import type { History } from '../history/history.ts';
 import { ID, LINE } from '../ingest/fields.ts';
 import { type JsonBounds, readJson } from '../ingest/json.ts';
@@ -120,7 +120,7 @@ export class CommandLog {
     const fields = fieldsOf(payload);
     const parsed = reply ? null : this.options.parseCommand(verb, payload);
     const transaction = LINE.read((parsed ?? fields).transaction) ?? '';
-    const key = `${kind}/${id}/${verb}/${parseSignature(transaction)?.nonce ?? transaction}`;
+    const key = `${kind}/${id}/${verb}/${commandName(transaction)}`;
     if (!reply)
       this.takeRequest(
         key,

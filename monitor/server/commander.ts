@@ -10,6 +10,7 @@ import {
   type ReceivedReply,
   receivedReply,
 } from '../../src/runtime/command-sender.ts';
+import { commandName } from '../../src/wire/command-signature.ts';
 import { isPassive } from '../view/guards.ts';
 import { memberOf } from '../view/members.ts';
 import { leaderOf } from '../view/moved.ts';
@@ -32,6 +33,8 @@ export interface CommandResult {
   readonly code?: string;
   /** Why the accepted command will not have its usual result, and the fix. */
   readonly warning?: string;
+  /** For the `charge` of a robot: the name of the request in its state. */
+  readonly transaction?: string;
 }
 
 interface CommanderOptions {
@@ -87,13 +90,17 @@ export class Commander {
       ...(request.reason === null ? {} : { reason: request.reason }),
       ...(target.pad === null ? {} : { pad: target.pad }),
       ...(request.moved && { moved: request.moved }),
+      ...(request.to && { to: request.to }),
+      ...(request.until && { until: request.until }),
     };
     const isOffline = memberOf(view, target.who)?.online === false;
     const reply = await this.ask(target, request.verb, fields, isOffline);
     if (typeof reply === 'string') return failed('no-answer', reply);
     const { error, code } = reply;
     if (error !== null) return { ...failed('refused', error), ...(code && { code }) };
-    return { schemaVersion: 1, ok: true, error: null, outcome: 'ok' };
+    const isRequest = request.verb === 'charge' && Object.hasOwn(view.robots, request.member);
+    const name = isRequest && { transaction: commandName(reply.transaction!) };
+    return { schemaVersion: 1, ok: true, error: null, outcome: 'ok', ...name };
   }
 
   /** Sends any command, without consulting a view. Resolves to the reply, or to why there is none. */
@@ -153,7 +160,8 @@ export class Commander {
     if (stopping && reply.status === 'ok' && !retained) this.options.onStopAccepted?.(stopping);
     const { transaction } = reply;
     const waiting = typeof transaction === 'string' ? this.waiting.get(transaction) : undefined;
-    if (waiting?.topic === topic) waiting.settle(receivedReply(reply));
+    if (waiting?.topic === topic)
+      waiting.settle({ ...receivedReply(reply), transaction: `${transaction}` });
     return true;
   }
 

@@ -54,6 +54,8 @@ interface CheckedFields {
   readonly batteryFacts?: BatteryFacts | null;
   /** Why a robot in a queue has stopped working. Null if it is invalid. */
   readonly restReason?: Word<NonNullable<PublishedState['restReason']>> | null;
+  /** Null if it is invalid. */
+  readonly requests?: NonNullable<PublishedState['requests']> | null;
   readonly waiting?: WaitReport | null;
   readonly pads?: readonly PadReport[];
   /** Both are absent behind a gateway, and null if they are invalid. */

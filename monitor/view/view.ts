@@ -126,6 +126,12 @@ export interface RobotView extends MemberView {
   readonly batteryFacts?: BatteryFacts;
   /** When the robot expects its current charge to end. */
   readonly chargeEndsAtMs?: number;
+  /** As in the robot's state, or false with the reason `offline`. Absent until it has reported. */
+  readonly available?: boolean;
+  readonly unavailableReason?: string;
+  /** When the robot expects `available` to change. */
+  readonly availabilityEndsAtMs?: number;
+  readonly requests?: Reported<'requests'>;
   /** Present while the robot is in a queue but keeps working. */
   readonly working?: true;
   /** False if the robot was removed from the swarm or has not been added yet. */

@@ -221,6 +221,9 @@ export interface CommandRequest {
   readonly reason: string | null;
   /** The robot that the sender has moved away. A release then ends no other robot's turn. */
   readonly moved?: string;
+  /** For the `charge` of a robot: the level, and the deadline as a time or a duration. */
+  readonly to?: string;
+  readonly until?: string;
   /** `ID/SINCE_MS`. The command is sent only while that alarm advises it. */
   readonly alarm?: string;
 }
@@ -233,6 +236,8 @@ export interface CommandAnswer {
   readonly error: string | null;
   /** Present if the member refused the command because of its signature. */
   readonly code?: string;
+  /** For the `charge` of a robot: the name of the request in its state. */
+  readonly transaction?: string;
 }
 
 // GET /api/history/trace?from=MS&to=MS: the members' event records as NDJSON.
@@ -243,7 +248,7 @@ export interface CommandAnswer {
 export type { OutputLine, ProgramOutput } from '../../src/runtime/software.ts';
 
 /** Each level includes those before it. */
-export const ACCESS_LEVELS = ['none', 'read', 'command'] as const;
+export const ACCESS_LEVELS = ['none', 'read', 'charging', 'command'] as const;
 export type AccessLevel = (typeof ACCESS_LEVELS)[number];
 
 /** The answer of `/api/session`. */

@@ -20,6 +20,7 @@ export type KindGroup = (typeof GROUPS)[number]['id'];
 const GROUP_OF: Readonly<Record<MessageKind, KindGroup>> = {
   request: 'asking',
   forecast: 'asking',
+  deadline: 'asking',
   obstructed: 'asking',
   resting: 'asking',
   waiting: 'asking',

@@ -36,7 +36,7 @@ export class Gate {
   clientOf(request: IncomingMessage): Client {
     const holder = this.holderOf(request);
     if (holder === null) return this.anonymous(request);
-    return { name: holder.name, access: holder.isReadOnly ? 'read' : 'command' };
+    return { name: holder.name, access: holder.access ?? 'command' };
   }
 
   /** The request's client without its token. */
@@ -49,12 +49,13 @@ export class Gate {
   check(request: IncomingMessage, client: Client, needs: AccessLevel): HttpResponse | null {
     if (ACCESS_LEVELS.indexOf(client.access) >= ACCESS_LEVELS.indexOf(needs)) return null;
     const { tokens, tokenHelp } = this.options;
-    if (tokens === null && needs === 'command')
+    if (tokens === null && needs !== 'read')
       return refusal(
         403,
         'the monitor is read-only; start it with --tokens FILE to enable commands',
       );
-    if (client.name !== null) return refusal(403, `this token can only read. ${tokenHelp}`);
+    const rights = client.access === 'read' ? 'read' : 'read, and plan charges';
+    if (client.name !== null) return refusal(403, `this token can only ${rights}. ${tokenHelp}`);
     return request.headers.authorization === undefined
       ? unauthorized(`a token is required. ${tokenHelp}`)
       : this.rejectToken(request);

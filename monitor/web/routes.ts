@@ -4,7 +4,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { ProgramOutput } from '../../src/runtime/software.ts';
 import type { Queries } from '../history/queries.ts';
 import { type AccessLevel, COMMAND_LIMIT, type Session } from '../view/wire.ts';
-import { answerCommand } from './command-route.ts';
+import { answerCommand, type CommandOptions } from './command-route.ts';
 import { type Client, type Gate, type GateOptions, hasBearer } from './gate.ts';
 import { HISTORY_ROUTES, sendTrace } from './history-routes.ts';
 import type { LiveStreams } from './live-streams.ts';
@@ -14,8 +14,7 @@ import { RateLimit } from './rate-limit.ts';
 import { type HttpResponse, json, refusal, tooManyRequests } from './response.ts';
 import { cookieHeaders } from './session.ts';
 
-export interface RouteOptions extends GateOptions {
-  readonly monitor: WebMonitor;
+export interface RouteOptions extends GateOptions, CommandOptions {
   /** How long the monitor waits for a member's reply to a command. */
   readonly replyWithinMs: number;
   /** Renders the Prometheus metrics; null disables them. */
@@ -79,7 +78,7 @@ export function routesOf(options: RouteOptions, gate: Gate, live: LiveStreams): 
     });
   // A program may print secrets.
   if (output) add('/api/output', 'command', ({ query }) => answerOutput(output, query));
-  add('/api/command', 'command', commandRoute(monitor), ['POST']);
+  add('/api/command', 'charging', commandRoute(options), ['POST']);
   return routes;
 }
 
@@ -108,10 +107,11 @@ function answerSession(
   };
 }
 
-function commandRoute(monitor: WebMonitor): Route['answer'] {
+function commandRoute(options: RouteOptions): Route['answer'] {
+  const { monitor } = options;
   const limit = new RateLimit(COMMAND_LIMIT.burst, COMMAND_LIMIT.perSecond, () => monitor.wallMs());
-  return ({ request, client: { name } }) =>
-    limit.take(name!) ? answerCommand(monitor, request, name!) : tooManyRequests();
+  return ({ request, client }) =>
+    limit.take(client.name!) ? answerCommand(options, request, client) : tooManyRequests();
 }
 
 function traceRoute(monitor: WebMonitor): (queries: Queries, exchange: Exchange) => Answer {

@@ -14,13 +14,14 @@ const COMMENT = /\s#/;
 const NOT_ASCII =
   'the token contains a character that is not ASCII, such as a curly quote; remove it';
 
-/** The word after a token that cannot command. */
+/** The word after a token that cannot command. One with `charging` sends only `SOFTWARE_VERBS`. */
 const READ_ONLY = 'read-only';
-const LINE = /^(\S+)\s+([\x21-\x7e]+)(\s+read-only)?$/;
+const LINE = /^(\S+)\s+([\x21-\x7e]+)(?:\s+(read-only|charging))?$/;
 
 export interface TokenHolder {
   readonly name: string;
-  readonly isReadOnly?: boolean;
+  /** Defaults to `command`. */
+  readonly access?: 'read' | 'charging' | undefined;
 }
 
 interface Known extends TokenHolder {
@@ -106,7 +107,7 @@ function strayPunctuation(token: string): string | null {
 }
 
 /**
- * Parses lines of `NAME TOKEN [read-only]`, skipping blank lines and comments. A TokensError
+ * Parses lines of `NAME TOKEN [read-only | charging]`, skipping blank lines and comments. A TokensError
  * never quotes a line, because a token may have been written where the name belongs.
  */
 export function parseTokens(text: string, where: string): Tokens {
@@ -140,7 +141,11 @@ export function parseTokens(text: string, where: string): Tokens {
       warnings.push(
         `${at}: the token ${stray}, which clients must send too; remove it if that is unintended`,
       );
-    found.push({ name, token, isReadOnly: match[3] !== undefined });
+    found.push({
+      name,
+      token,
+      access: match[3] === READ_ONLY ? 'read' : (match[3] as 'charging' | undefined),
+    });
   }
   if (found.length === 0)
     throw new TokensError(`${where} contains no tokens; add a line NAME TOKEN`);
@@ -148,11 +153,11 @@ export function parseTokens(text: string, where: string): Tokens {
 }
 
 function lineMistake(line: string): string {
-  if (/^\S+\s+\S+\s+(?:read-only\s+)?(?:#|\/\/|;\s*\w)/.test(line))
+  if (/^\S+\s+\S+\s+(?:(?:read-only|charging)\s+)?(?:#|\/\/|;\s*\w)/.test(line))
     return 'a comment follows the token; move it to a separate line that starts with #';
   if (/^\S+\s+\S+\s+[,;.:]$/.test(line)) return 'punctuation follows the token; remove it';
-  if (/^\S+\s+\S+(?:\s+read-only)?$/.test(line)) return NOT_ASCII;
-  return `expected NAME TOKEN or NAME TOKEN ${READ_ONLY}, separated by spaces`;
+  if (/^\S+\s+\S+(?:\s+(?:read-only|charging))?$/.test(line)) return NOT_ASCII;
+  return `expected NAME TOKEN or NAME TOKEN ${READ_ONLY} (or charging), separated by spaces`;
 }
 
 function digestOf(token: string): Buffer {

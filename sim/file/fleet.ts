@@ -2,7 +2,7 @@
 
 import { isAbsolute, join } from 'node:path';
 import * as z from 'zod';
-import { robotChargingSchema, swarmSchema } from '../../firmware/config/index.ts';
+import { robotChargingSchema, scheduleSchema } from '../../firmware/config/index.ts';
 import { parseTime } from '../../src/common/duration.ts';
 import type { Issue } from '../../src/common/json.ts';
 import { MINUTES_PER_DAY, minuteOfDay, WEEKDAYS } from '../../src/roles/charging/index.ts';
@@ -84,8 +84,6 @@ function loggedBatteryIn(
   });
 }
 
-const windowSchema = swarmSchema.shape.charging.unwrap().shape.schedule.unwrap().element;
-
 const leave = span(
   'The time that a robot takes to clear a pad and its corridors, before speed is applied.',
   '5s',
@@ -100,7 +98,9 @@ const jobs = setting(
       fields.moment('The mean time between jobs. Use 0s for a robot that is always busy.', '10m'),
     ),
     shift: setting(
-      windowSchema.pick({ from: true, to: true, days: true }),
+      scheduleSchema.element
+        .pick({ from: true, to: true, days: true })
+        .required({ from: true, to: true }),
       'Jobs start only during these hours. By default, they start at any time.',
       { from: '06:00', to: '22:00' },
     ),

@@ -1,4 +1,5 @@
 /** What happened to the robots and pads of one zone, as plain data. Times are virtual milliseconds. */
+import type { RequestStatus } from '../../src/roles/index.ts';
 
 export type Point = readonly [atMs: number, percent: number];
 
@@ -46,6 +47,14 @@ export interface PadHistory {
   readonly reserved: Spans;
 }
 
+/** The result of a robot's request, with its true level at that time. */
+export interface DeadlineResult extends Pick<RequestStatus, 'to' | 'status' | 'cause'> {
+  readonly robot: string;
+  /** The deadline, in minutes since Monday 00:00 of the first week. */
+  readonly minute: number;
+  readonly percent: number;
+}
+
 export interface ZoneHistory {
   readonly zone: string;
   readonly endMs: number;
@@ -59,4 +68,5 @@ export interface ZoneHistory {
   readonly jobs: { readonly done: number; readonly interrupted: number } | null;
   /** Each robot's battery level at each start of its shift. */
   readonly shiftStartLevels: readonly number[];
+  readonly deadlines: readonly DeadlineResult[];
 }

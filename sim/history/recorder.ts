@@ -1,6 +1,6 @@
 /**
  * Records the history of a zone. It only observes, so a run is the same with or without it, and its
- * memory does not grow with the length of the run.
+ * memory grows with the length of the run only by the results of deadlines.
  */
 import { isCorridor } from '../../src/protocol/index.ts';
 import { overridesAt } from '../../src/roles/charging/index.ts';
@@ -11,7 +11,7 @@ import type { DownReason } from '../world/failure.ts';
 import type { Host } from '../world/host.ts';
 import type { Interruption, Observer } from '../world/observer.ts';
 import type { Swarm } from '../world/swarm.ts';
-import type { Point, RobotHistory, Spans, ZoneHistory } from './history.ts';
+import type { DeadlineResult, Point, RobotHistory, Spans, ZoneHistory } from './history.ts';
 
 /** The run is divided into this many intervals, about one for each pixel of a chart. */
 const INTERVALS = 1440;
@@ -28,6 +28,8 @@ class RobotTrack {
   sinceMs = 0;
   pad = 0;
   isToldToStop = false;
+  /** That counts as parked, because no pad is to blame. */
+  restsForDeadline = false;
   /** The time of the last update, if the robot was parked then. */
   parkedAtMs: number | null = null;
   battery: Point[] = [];
@@ -53,6 +55,7 @@ export class HistoryRecorder implements Observer {
   private readonly intervalMs: number;
   private readonly tracks: Map<Host, RobotTrack>;
   private readonly pads: Record<'charging' | 'driving', [number, number][]>[];
+  private readonly deadlines: DeadlineResult[] = [];
   /** By interval: the total time that robots stood still in it. */
   private readonly stoppedMs = new Float64Array(QUEUE_INTERVALS);
 
@@ -94,6 +97,14 @@ export class HistoryRecorder implements Observer {
   }
 
   onEvent(host: Host, event: TraceEvent): void {
+    if (event.event === 'body')
+      this.tracks.get(host)!.restsForDeadline = event.restReason === 'deadline';
+    if (event.event === 'charge' && event.status !== 'late') {
+      const { to, status, cause } = event;
+      const percent = robotBodyOf(host)?.batteryPercent ?? 0;
+      const result = { robot: host.name, minute: Number(event.transaction), to, percent, status };
+      this.deadlines.push({ ...result, ...(cause && { cause }) });
+    }
     if (event.event !== 'exit' || isCorridor(this.swarm.roster, event.pad)) return;
     const { totals } = this.tracks.get(host)!;
     if (event.reason === 'not-renewed' || event.reason === 'lease-over') totals.leasesLost += 1;
@@ -124,6 +135,7 @@ export class HistoryRecorder implements Observer {
       }),
       queue: { intervalMs, means: Array.from(this.stoppedMs, (ms) => ms / intervalMs) },
       windows: this.windows(),
+      deadlines: this.deadlines,
       jobs:
         programs.length === 0
           ? null
@@ -167,8 +179,9 @@ export class HistoryRecorder implements Observer {
     track.battery.push([this.nowMs, percent]);
     if (track.battery.length > 8 * CURVE_INTERVALS) track.battery = this.thin(track.battery);
     track.totals.parkedMs += this.nowMs - (track.parkedAtMs ?? this.nowMs);
-    track.parkedAtMs = host.isParked ? this.nowMs : null;
-    const away = track.isToldToStop && host.alive && !host.isParked ? 'stopped' : 'away';
+    const isParked = host.isParked || track.restsForDeadline;
+    track.parkedAtMs = isParked ? this.nowMs : null;
+    const away = track.isToldToStop && host.alive && !isParked ? 'stopped' : 'away';
     const { dockState } = body;
     const state = dockState === 'away' ? away : dockState === 'docked' ? 'charging' : 'driving';
     if (state === track.state) return;

@@ -175,10 +175,22 @@ const memberOrder = z.discriminatedUnion('how', [
   z.object({ how: z.literal('rank'), ...subject, rank: count }),
 ]);
 
+const calendar = z.object({
+  wallMs: z.number(),
+  deadline: z.object({ name: z.string(), untilMs: z.number(), to: z.number() }).optional(),
+  parkedUntilMs: z.number().optional(),
+});
+const chargeOrder = z.object({
+  transaction: z.string().nullable(),
+  to: z.number().nullable(),
+  inMs: z.number().nullable(),
+});
+
 const input = z.discriminatedUnion('type', [
   z.object({
     type: z.literal('start'),
     levels: levelOverrides.optional(),
+    calendar: calendar.optional(),
     offPad: z.boolean(),
     isGuessed: z.boolean().exactOptional(),
     reason: z.string(),
@@ -192,6 +204,7 @@ const input = z.discriminatedUnion('type', [
     pad: count.optional(),
     moved: z.string().optional(),
     member: memberOrder.optional(),
+    charge: chargeOrder.optional(),
   }),
   z.object({
     type: z.literal('stop'),
@@ -210,6 +223,7 @@ const input = z.discriminatedUnion('type', [
       error: z.string().nullable(),
     }),
   }),
+  z.object({ type: z.literal('calendar'), calendar }),
   z.object({ type: z.literal('call') }),
   z.object({ type: z.literal('rest') }),
   z.object({ type: z.literal('new-program') }),
@@ -218,7 +232,7 @@ const input = z.discriminatedUnion('type', [
 /** Frames and timers have records of their own (inputs.ts). */
 export type RecordedInput = Exclude<
   RoleInput,
-  { type: 'message' | 'stranger' | `own-${string}` | 'tick' }
+  { type: 'message' | 'stranger' | `own-${string}` | 'tick' | 'all-saved' }
 >;
 
 // A schema drops the fields that it lacks, so the replay would differ. The compiler names them here.

@@ -86,6 +86,8 @@ export function describeMessage(message: Message, participants: Participants): s
       const time = (ms: number): string => (ms === 0 ? 'an unknown time' : `${ms} ms`);
       return `${message.charging ? 'charging' : 'waiting'}, needs the pad for ${time(message.needsMs)}, battery lasts ${time(message.lastsMs)}`;
     }
+    case 'deadline':
+      return `${message.stage}, needs a pad for ${message.needsMs} ms within ${message.inMs} ms`;
     case 'obstructed':
       return 'keeps failing at a pad, and asks which robots rest';
     case 'resting':

@@ -21,6 +21,7 @@ export const UPKEEP_KINDS: ReadonlySet<MessageKind> = new Set<MessageKind>([
   'welcome',
   'closed',
   'forecast',
+  'deadline',
   'waiting',
   'obstructed',
   'resting',

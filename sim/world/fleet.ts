@@ -1,10 +1,6 @@
 /** Resolves what each robot of a swarm is like: its charging settings, leave time and jobs. */
 import type { PadIndex } from '../../src/protocol/index.ts';
-import type {
-  ChargingSettings,
-  NumbersIn,
-  ScheduleWindow,
-} from '../../src/roles/charging/index.ts';
+import type { ChargingSettings, NumbersIn, ScheduleEntry } from '../../src/roles/charging/index.ts';
 import { type Battery, taperFactor } from './battery-kinds.ts';
 import type { Jobs } from './jobs.ts';
 
@@ -21,7 +17,7 @@ export interface ProgramKind {
 /** The optional settings that a scenario and a swarm share. */
 export interface FleetOptions {
   /** Levels by time of day. */
-  readonly schedule?: readonly ScheduleWindow[] | undefined;
+  readonly schedule?: readonly ScheduleEntry[] | undefined;
   /** The minute of the week at which the run starts. Default: 0, which is Monday 00:00. */
   readonly startMinute?: number | undefined;
   /** Body time to clear a pad and its corridors. Default: that of a virtual robot. */

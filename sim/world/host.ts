@@ -21,6 +21,7 @@ import type { TransmitQueue } from '../../src/radio/transmit.ts';
 import type { ChargingSettings, LevelOverrides } from '../../src/roles/charging/index.ts';
 import type {
   BodyReport,
+  Calendar,
   CommandInput,
   DockState,
   Learned,
@@ -95,7 +96,10 @@ export interface HostEnvironment {
     /** The member's link has judged a frame. */
     hear(host: Host, received: Received): void;
   } | null;
-  readonly scheduleFeed?: { levelsOf(host: Host): LevelOverrides | null };
+  readonly scheduleFeed?: {
+    levelsOf(host: Host): LevelOverrides | null;
+    calendarOf(host: Host): Calendar | undefined;
+  };
   chargingOf(host: Host): ChargingSettings;
   programOf(host: Host): ProgramKind | undefined;
   makeBody(host: Host): SimulatedBody;
@@ -343,7 +347,9 @@ export class Host implements BodyOwner, SlotHost {
     if (startRecord.role === 'pad') environment.onPadReport(this, startRecord.report);
     const offPad = this.isRobot && report.place === 'away';
     const levels = this.isRobot && environment.scheduleFeed?.levelsOf(this);
-    this.driver.feed({ type: 'start', offPad, reason: 'start', ...(levels && { levels }) });
+    const calendar = this.isRobot && environment.scheduleFeed?.calendarOf(this);
+    const schedule = { ...(levels && { levels }), ...(calendar && { calendar }) };
+    this.driver.feed({ type: 'start', offPad, reason: 'start', ...schedule });
   }
 
   private startProgram(durable: Durable): Program | null {

@@ -2,25 +2,29 @@
 import {
   type LevelOverrides,
   minutesUntilChange,
+  nextDeadline,
   overridesAt,
-  type ScheduleWindow,
+  type ScheduleEntry,
 } from '../../src/roles/charging/index.ts';
+import type { Calendar } from '../../src/roles/index.ts';
 import type { Host } from './host.ts';
 import type { Observer } from './observer.ts';
 import type { WallClock } from './wall-clock.ts';
 
 const MINUTE_MS = 60_000;
+/** A robot with a deadline reads its wall clock this often, which corrects the drift of its own. */
+const READ_MINUTES = 30;
 
 /** Passes the schedule's levels to each robot's role, as the firmware does. */
 export class ScheduleFeed implements Observer {
-  private readonly windows: readonly ScheduleWindow[];
+  private readonly windows: readonly ScheduleEntry[];
   private readonly clock: WallClock;
   /** How far each robot's wall clock is ahead, in minutes. */
   private readonly errors = new Map<Host, number>();
   /** Identifies each robot's pending timer. */
   private readonly timers = new Map<Host, number>();
 
-  constructor(windows: readonly ScheduleWindow[], clock: WallClock) {
+  constructor(windows: readonly ScheduleEntry[], clock: WallClock) {
     this.windows = windows;
     this.clock = clock;
   }
@@ -37,6 +41,17 @@ export class ScheduleFeed implements Observer {
 
   levelsOf(host: Host): LevelOverrides | null {
     return overridesAt(this.windows, this.minuteOf(host));
+  }
+
+  /** The wall clock counts in virtual time, as the role does. Undefined without a deadline. */
+  calendarOf(host: Host): Calendar | undefined {
+    const minute = this.minuteOf(host);
+    const next = nextDeadline(this.windows, minute);
+    if (!next) return undefined;
+    const msOf = (minutes: number): number => (minutes * MINUTE_MS) / this.clock.speed;
+    const due = Math.round(minute + next.inMinutes);
+    const deadline = { name: `${due}`, untilMs: msOf(due), to: next.to };
+    return { wallMs: msOf(minute), deadline };
   }
 
   private minuteOf(host: Host): number {
@@ -56,7 +71,13 @@ export class ScheduleFeed implements Observer {
     const { windows, clock } = this;
     const minute = this.minuteOf(host);
     const levels = this.levelsOf(host);
-    host.act(host.incarnation, () => host.driver?.feed({ type: 'levels', levels }));
-    this.feedAfter(host, clock.afterMs(minutesUntilChange(windows, minute)));
+    host.act(host.incarnation, () => {
+      host.driver?.feed({ type: 'levels', levels });
+      const calendar = this.calendarOf(host);
+      if (calendar) host.driver?.feed({ type: 'calendar', calendar });
+    });
+    const next = nextDeadline(windows, minute);
+    const untilReadMs = clock.afterMs(next ? Math.min(next.inMinutes, READ_MINUTES) : null);
+    this.feedAfter(host, Math.min(untilReadMs, clock.afterMs(minutesUntilChange(windows, minute))));
   }
 }

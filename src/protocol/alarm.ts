@@ -209,6 +209,14 @@ const ROBOT = {
     fix: 'Check the charger and the battery. If both are in order, correct `charge` under `battery`.',
     see: 'run/batteries.md#state-your-battery',
   },
+  'deadline-late': {
+    ...DETAILED_WARNING,
+    text: '{id} will not reach its battery level by the deadline',
+    details:
+      'The alarm names the cause, and ends with the request. The robot charges as far as it can.',
+    fix: 'Remove that cause, or ask for a lower level or a later time.',
+    see: 'run/charging.md#deadlines',
+  },
   'battery-worn': {
     ...DETAILED_WARNING,
     text: 'The battery of {id} is full below the level that its job needs',

@@ -3,6 +3,7 @@
  * lost in a restart. Field names are part of the stored format.
  */
 import type { CommittedChange } from './changes.ts';
+import type { ChargeRequest } from './charge-request.ts';
 import type { Fence } from './fence.ts';
 import type { MemberIndex, PadIndex } from './roster.ts';
 
@@ -145,6 +146,8 @@ export interface Notes {
   readonly mayBeDocked?: true | undefined;
   /** How many approaches have ended in a fault since this robot last docked. */
   readonly dockCrashes?: number | undefined;
+  /** This robot's open requests to charge, and its latest results. */
+  readonly requests?: readonly ChargeRequest[] | undefined;
   /** Only the next incarnation may use this. */
   readonly charge?: KeptCharge | undefined;
   /** The occupancy record: the occupant under a lease, or else the last departure. */

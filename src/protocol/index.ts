@@ -34,6 +34,7 @@ export {
   type RosterChange,
   rosterAfter,
 } from './changes.ts';
+export * from './charge-request.ts';
 export type { MemberConfig } from './context.ts';
 export { noteSign, startWatch, suspectAtMs } from './detector.ts';
 export type { Standing } from './durable.ts';
@@ -56,6 +57,8 @@ export {
   type BlockedPads,
   type Change,
   CONFLICTS,
+  DEADLINE_STAGES,
+  type Deadline,
   type Enter,
   type Forecast,
   type Have,

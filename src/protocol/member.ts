@@ -395,11 +395,8 @@ export class Member {
       case 'continue':
         pads[input.charge.pad]?.turn.continue(input.charge);
         break;
-      case 'note':
-        context.persist(withNotes(context.durable, { [input.name]: input.isOn || undefined }));
-        break;
-      case 'dock-crashes':
-        context.persist(withNotes(context.durable, { dockCrashes: input.count }));
+      case 'notes':
+        context.persist(withNotes(context.durable, input.change));
         break;
       case 'off-pad':
         join.leftPad(input.isGuessed ?? false);

@@ -340,6 +340,21 @@ export interface Forecast {
   readonly needsMs: number;
 }
 
+export const DEADLINE_STAGES = ['planned', 'due', 'docked'] as const;
+
+/** A hint that the sender needs one of these pads before a deadline. The protocol ignores it. */
+export interface Deadline {
+  readonly kind: 'deadline';
+  readonly stage: (typeof DEADLINE_STAGES)[number];
+  /** Until the deadline. 0 withdraws an earlier hint. */
+  readonly inMs: number;
+  /** The length of the sender's visit, or what remains of it. */
+  readonly needsMs: number;
+  /** A time from now. Within a stage, the visits follow each other in this order. */
+  readonly rankMs: number;
+  readonly pads: readonly PadIndex[];
+}
+
 /** A hint that the sender still waits for these pads, and for no others. The protocol ignores it. */
 interface Waiting {
   readonly kind: 'waiting';
@@ -389,6 +404,7 @@ export type ZoneMessage =
   | Moved
   | Whereabouts
   | Forecast
+  | Deadline
   | Waiting
   | Obstructed
   | Resting;

@@ -8,7 +8,7 @@
 import type { Alarm } from './alarm.ts';
 import type { PadUse } from './attempt.ts';
 import type { RosterChange } from './changes.ts';
-import type { Durable, KeptCharge } from './durable.ts';
+import type { Durable, KeptCharge, Notes } from './durable.ts';
 import type { Fence } from './fence.ts';
 import type { BlockedPads, Hello, Message, RefuseReason, Whereabouts } from './message.ts';
 import type { Urgency } from './queue.ts';
@@ -61,12 +61,8 @@ export type MemberInput =
     }
   /** Asks to renew the lease that the previous incarnation kept. `cancel` withdraws this. */
   | { readonly type: 'continue'; readonly charge: KeptCharge }
-  /** Stores an operator's lasting command, or its end. */
-  | {
-      readonly type: 'note';
-      readonly name: 'held' | 'disabled' | 'movedOnHold' | 'parked' | 'mayBeDocked';
-      readonly isOn: boolean;
-    }
+  /** Saves what the role must remember, such as an operator's lasting command. */
+  | { readonly type: 'notes'; readonly change: Notes }
   /** The body has left the pad that it was on when the process started. */
   | { readonly type: 'off-pad'; readonly isGuessed?: boolean }
   /** The body is on one of these pads without a lease. Empty once it has left. */
@@ -83,8 +79,6 @@ export type MemberInput =
     }
   /** An operator has put a switched-off robot on the pad. */
   | { readonly type: 'wake'; readonly pad: PadIndex }
-  /** Saves the note `dockCrashes`. */
-  | { readonly type: 'dock-crashes'; readonly count: number }
   /** An operator revokes the pad's current entry. */
   | { readonly type: 'release'; readonly pad: PadIndex }
   /** An operator states that they have moved the robot away. `removal-ended` repeats the ticket. */

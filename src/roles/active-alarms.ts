@@ -33,6 +33,7 @@ const TOPICS = [
   'crash',
   'dock',
   'way',
+  'deadline',
   'gauge',
   'signal',
   'wear',

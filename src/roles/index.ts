@@ -9,6 +9,7 @@ export type { BatteryFacts } from './battery/facts.ts';
 export { isSimulated, type Learned } from './battery/learned.ts';
 export * from './body.ts';
 export { GAUGE_KINDS, type GaugeKindName, type StatedBattery } from './charging/levels.ts';
+export * from './charging/requests.ts';
 export { Docking, type Move, type Readings } from './docking/docking.ts';
 export * from './docking/steps.ts';
 export * from './member/describe.ts';

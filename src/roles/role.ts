@@ -4,6 +4,7 @@ import type { ChargeVerdict } from './battery/charge-verdict.ts';
 import type { Learned } from './battery/learned.ts';
 import type { BodyCommand, BodyReport, PadCommand, PadReport } from './body.ts';
 import type { ChargingSettings, LevelOverrides } from './charging/levels.ts';
+import type { Calendar, RequestStatus } from './charging/requests.ts';
 import type { PadReason } from './decisions/pad.ts';
 import type { RestReason } from './decisions/rest.ts';
 import type { RequestReason } from './decisions/situation.ts';
@@ -34,6 +35,8 @@ export type RoleEvent =
     } & Reasons)
   /** The reason or the position has changed. */
   | ({ readonly event: 'waiting' } & Wait)
+  /** A request to charge is late, or has its result. */
+  | ({ readonly event: 'charge' } & RequestStatus)
   /** An operator powers a flat robot for `seconds`; 0 means that this has ended. */
   | { readonly event: 'wake'; readonly pad: PadIndex; readonly seconds: number };
 
@@ -44,11 +47,18 @@ export type RoleInput =
       { type: 'message' | 'stranger' | `own-${string}` | 'call' | 'disk' | 'rest' | 'tick' }
     >
   /** The schedule applies from the start, so that a parked robot is never told to work. */
-  | (Extract<MemberInput, { type: 'start' }> & { readonly levels?: LevelOverrides | undefined })
+  | (Extract<MemberInput, { type: 'start' }> & {
+      readonly levels?: LevelOverrides | undefined;
+      readonly calendar?: Calendar | undefined;
+    })
   | { readonly type: 'body'; readonly report: BodyReport }
   | { readonly type: 'pad-body'; readonly report: PadReport }
   /** The schedule's overrides from now on; null for none. A pad ignores this input. */
   | { readonly type: 'levels'; readonly levels: LevelOverrides | null }
+  /** A new reading of the wall clock. A pad ignores this input. */
+  | { readonly type: 'calendar'; readonly calendar: Calendar }
+  /** Every save is on disk. Only a role that `awaitsDisk` gets this. */
+  | { readonly type: 'all-saved' }
   /** New values for a robot's `LIVE_SETTINGS`. A pad ignores this input. */
   | { readonly type: 'charging'; readonly charging: ChargingSettings }
   /** The owner has replaced the program, which may have caused the failed turns. A pad ignores this input. */
@@ -93,6 +103,7 @@ export type RoleOutput =
 export interface Role {
   /** Only for a robot. Unlike `describe`, this is cheap enough to ask at every step. */
   readonly isParked?: boolean;
+  readonly awaitsDisk?: boolean;
   /** Processes one input at `nowMs`, and returns the resulting outputs in order. */
   step(input: RoleInput, nowMs: number): readonly RoleOutput[];
   /** When the role needs a `tick`; null for never. */

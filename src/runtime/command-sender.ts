@@ -13,6 +13,7 @@ export interface ReceivedReply {
   /** Present if the command was refused because of its signature. */
   readonly code?: string;
   readonly data?: unknown;
+  readonly transaction?: string;
 }
 
 /**

@@ -96,6 +96,7 @@ const PLACEHOLDER: ServiceFrame = {
 };
 
 const RENEWAL: RoleInput = { type: 'stop', reason: 'sequence numbers used up', now: false };
+const ALL_SAVED: RoleInput = { type: 'all-saved' };
 
 /**
  * The limit for the consequences of one input. A backlog of frames or saves does not add up, because
@@ -319,7 +320,7 @@ export class Driver {
 
   private step(input: RoleInput): void {
     const nowMs = this.ports.clock.nowMs();
-    this.recorder?.input(input, nowMs, this.dueMs, input === RENEWAL);
+    this.recorder?.input(input, nowMs, this.dueMs, input === RENEWAL || input === ALL_SAVED);
     this.replies.noteInput(input);
     const outputs = this.role.step(input, nowMs);
     for (let at = 0; at < outputs.length && !this.closed; at += 1) this.execute(outputs[at]!);
@@ -412,6 +413,7 @@ export class Driver {
 
   private noteSaved(save: number): void {
     this.recorder?.emit({ event: 'saved', save });
+    if (this.role.awaitsDisk && save === this.outbox.newestSave) this.stepNext(ALL_SAVED);
     for (const outgoing of this.outbox.noteSaved(save)) {
       if (this.closed) return;
       this.transmit(outgoing);

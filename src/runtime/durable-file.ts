@@ -1,6 +1,7 @@
 /** Encodes and validates a member's durable state as a checked file (checked-file.ts). */
 
 import {
+  between,
   byIndex,
   DURATION,
   either,
@@ -10,10 +11,11 @@ import {
   oneOf,
   orNull,
   Shape,
+  such,
   TEXT,
   WHOLE,
 } from '../common/shape.ts';
-import type { Durable } from '../protocol/index.ts';
+import { type Durable, REQUEST_RESULTS, REQUEST_STAGES } from '../protocol/index.ts';
 import type { Crypto } from '../wire/crypto.ts';
 import { decodeChecked, encodeChecked, type Format, type Newer } from './checked-file.ts';
 import type { Store } from './ports.ts';
@@ -33,6 +35,17 @@ const REMOVAL = fields({
   boot: WHOLE,
   fence: FENCE,
   sequence: orNull(WHOLE),
+});
+const TIME = such('not a number', Number.isFinite);
+const REQUEST = fields({
+  transaction: orNull(TEXT),
+  to: orNull(between(0, 100)),
+  untilMs: orNull(TIME),
+  isScheduled: maybe(oneOf(true)),
+  status: oneOf(...REQUEST_STAGES, ...REQUEST_RESULTS),
+  atMs: TIME,
+  cause: maybe(TEXT),
+  battery: maybe(orNull(WHOLE)),
 });
 
 /** The fields of each kind of roster change (src/protocol/changes.ts). */
@@ -87,6 +100,7 @@ export const DURABLE: Shape = fields({
       parked: maybe(oneOf(true)),
       mayBeDocked: maybe(oneOf(true)),
       dockCrashes: maybe(WHOLE),
+      requests: maybe(list(REQUEST)),
       dockings: maybe(byIndex(DOCKING)),
       otherDockings: maybe(byIndex(list(DOCKING))),
       strays: maybe(byIndex(list(DOCKING))),

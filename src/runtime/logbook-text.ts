@@ -19,11 +19,13 @@ const NOTES: { readonly [Key in keyof Reasons]-?: { [_ in Reasons[Key] & string]
   requestReason: {
     early: 'asked early to allow for the wait and the drive',
     job: 'needed more charge for its next job',
+    deadline: 'charged for a deadline',
     'top-up': 'used a spare pad to top up',
   },
   padReason: { 'others-failed': 'avoided a pad that had failed or was out of service' },
   restReason: {
     'long-wait': 'stopped working early so that its battery would outlast the queue',
+    deadline: 'stopped working to keep its charge until a deadline',
     outage: 'stopped working to save its battery while no pad worked',
   },
   leaveReason: {
@@ -184,6 +186,7 @@ const COMMANDS: Readonly<Record<OrderName | 'looked', string>> = {
   travel: 'sent to another zone',
   cancel: 'charge request canceled',
   park: 'parked',
+  unpark: 'unparked',
   disable: 'disabled',
   enable: 'returned to service',
   quiesce: 'put on hold for a shutdown',

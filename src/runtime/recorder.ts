@@ -58,7 +58,7 @@ export type RecordEvent =
   | { readonly event: 'timer'; readonly at: number; readonly due: number | null }
   | { readonly event: 'input'; readonly at: number; readonly input: RoleInput }
   /**
-   * An input caused by an output: a looped-back message, or a stop for lack of sequence numbers.
+   * An input that the driver has made: a looped-back message, `all-saved`, or the end of a boot.
    */
   | { readonly event: 'own'; readonly at: number; readonly input: RoleInput }
   /** A service frame was sent or received, which consumed a sequence number. */

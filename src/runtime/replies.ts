@@ -21,7 +21,7 @@ export class Replies {
 
   noteInput(input: RoleInput): void {
     const { type } = input;
-    this.isStoring = type === 'command' && !!ORDERS[input.verb].isStored;
+    this.isStoring = type === 'command' && !!(ORDERS[input.verb].isStored ?? input.charge?.inMs);
     if (type === 'command' && this.isStoring) this.open.set(input.ticket, input);
     if (type !== 'disk') return;
     this.diskError = input.report.error;

@@ -1,43 +1,86 @@
 /**
- * Packs a state's `batteryFacts` and `chargeSecondsLeft` into the list `b`. Their names alone would
- * double a report, and a released gateway drops a report with a new dictionary number. Such a gateway
- * publishes the list as it is, so the monitor unpacks it too.
+ * Packs what a robot's state says about its battery and its availability into the list `b`, and each
+ * of its `requests` into a list in `q`. Their names alone would double a report. A gateway of an
+ * earlier release publishes these lists as they are, so the monitor unpacks them too.
  */
 
 type Fields = Readonly<Record<string, unknown>>;
-
 /** The positions in these lists are part of the wire format, so only ever append to them. */
-const COLUMNS: readonly (readonly [name: string, words?: readonly unknown[]])[] = [
+type Columns = readonly (readonly [name: string, words?: readonly unknown[]])[];
+
+const REASONS = `disabled stopping starting fault cable battery-unknown stranded held parked
+needs-charge charging deadline busy`.split(/\s/);
+const FACTS = [
+  'gauge',
+  'gaugeFrom',
+  'statedChargeSeconds',
+  'estimatedChargeSeconds',
+  'fullPercent',
+];
+const BATTERY: Columns = [
   ['gauge', ['voltage', 'fuel']],
   ['gaugeFrom', ['file', 'body', 'learned']],
   ['chargeSecondsLeft'],
   ['statedChargeSeconds'],
   ['estimatedChargeSeconds'],
   ['fullPercent'],
+  ['available', [false, true]],
+  ['availableForSeconds'],
+  ['unavailableReason', REASONS],
+  ['availableInSeconds'],
+];
+const REQUEST: Columns = [
+  ['status', ['open', 'late', 'reached', 'missed', 'canceled']],
+  ['transaction'],
+  ['to'],
+  ['secondsLeft'],
+  ['battery'],
+  ['cause'],
 ];
 
-export function packBattery({ batteryFacts, chargeSecondsLeft, ...others }: Fields): Fields {
-  const given: Fields = { ...(batteryFacts as Fields | undefined), chargeSecondsLeft };
-  const b = COLUMNS.map(([name, words]) =>
+function packRow(columns: Columns, given: Fields): unknown[] {
+  const row = columns.map(([name, words]) =>
     given[name] === undefined ? null : (words?.indexOf(given[name]) ?? given[name]),
   );
-  while (b.at(-1) === null) b.pop();
-  return b.length > 0 ? { ...others, b } : others;
+  while (row.at(-1) === null) row.pop();
+  return row;
 }
 
 /** Skips the values that only a later release knows. */
-export function unpackBattery<State extends Fields>(state: State): State {
-  if (!Array.isArray(state.b)) return state;
-  const { b, ...others } = state;
-  const known = COLUMNS.flatMap(([name, words], index) => {
-    const packed: unknown = b[index];
-    const value = typeof packed !== 'number' ? undefined : words ? words[packed] : packed;
+function unpackRow(columns: Columns, row: readonly unknown[], types: readonly string[]): Fields {
+  const known = columns.flatMap(([name, words], index) => {
+    const packed = types.includes(typeof row[index]) ? row[index] : undefined;
+    const value = words ? words.find((_, at) => at === packed) : packed;
     return value === undefined ? [] : [[name, value] as const];
   });
-  const { chargeSecondsLeft, ...batteryFacts } = Object.fromEntries(known);
+  return Object.fromEntries(known);
+}
+
+function without(fields: Fields, isOmitted: (name: string) => boolean): Fields {
+  return Object.fromEntries(Object.entries(fields).filter(([name]) => !isOmitted(name)));
+}
+
+export function packBattery({ batteryFacts, requests, ...others }: Fields): Fields {
+  const b = packRow(BATTERY, { ...(batteryFacts as Fields | undefined), ...others });
+  const q = ((requests ?? []) as Fields[]).map((request) => packRow(REQUEST, request));
+  const rest = without(others, (name) => BATTERY.some(([column]) => column === name));
+  return { ...rest, ...(b.length > 0 && { b }), ...(q.length > 0 && { q }) };
+}
+
+export function unpackBattery<State extends Fields>(state: State): State {
+  if (!Array.isArray(state.b)) return state;
+  const { b, q, ...others } = state;
+  const known = unpackRow(BATTERY, b, ['number']);
+  const batteryFacts = without(known, (name) => !FACTS.includes(name));
+  const requests = (Array.isArray(q) ? q : []).filter(Array.isArray).map((row) => ({
+    transaction: null,
+    to: null,
+    ...unpackRow(REQUEST, row, ['number', 'string']),
+  }));
   return {
     ...(others as State),
     ...(Object.keys(batteryFacts).length > 0 && { batteryFacts }),
-    ...(chargeSecondsLeft !== undefined && { chargeSecondsLeft }),
+    ...without(known, (name) => FACTS.includes(name)),
+    ...(requests.length > 0 && { requests }),
   };
 }

@@ -8,6 +8,7 @@
 import { Encoder } from 'cbor-x';
 import {
   CONFLICTS,
+  DEADLINE_STAGES,
   MAX_PADS,
   type Message,
   type MessageKind,
@@ -405,6 +406,24 @@ const MESSAGE_CODECS: { readonly [K in MessageKind]: Codec<Of<K>> } = {
     number: 34,
     write: (m) => [m.charging ? 1 : 0, m.lastsMs, m.needsMs],
     read: (f) => ({ kind: 'forecast', charging: f.flag(), lastsMs: f.uint(), needsMs: f.uint() }),
+  },
+  deadline: {
+    number: 47,
+    write: (m) => [
+      DEADLINE_STAGES.indexOf(m.stage),
+      m.inMs,
+      m.needsMs,
+      m.rankMs,
+      packMembers(m.pads),
+    ],
+    read: (f) => ({
+      kind: 'deadline',
+      stage: DEADLINE_STAGES[f.index(DEADLINE_STAGES.length)]!,
+      inMs: f.uint(),
+      needsMs: f.uint(),
+      rankMs: f.uint(),
+      pads: unpackMembers(f.bytes(), MAX_PADS),
+    }),
   },
   obstructed: { number: 41, write: () => [], read: () => ({ kind: 'obstructed' }) },
   resting: {

@@ -9,7 +9,7 @@ import type { Crypto } from './crypto.ts';
 import { KEY_BYTES, type RingKey } from './keyring.ts';
 
 /** The signed keys of a payload, in the order in which they are signed. */
-const SIGNED_KEYS = ['pad', 'change', 'zone', 'by', 'reason', 'moved'] as const;
+const SIGNED_KEYS = ['pad', 'change', 'zone', 'by', 'reason', 'moved', 'to', 'until'] as const;
 const TAG_BYTES = 12;
 const SIGNATURE = /^sig1\.([1-9]\d{0,2})\.([0-9a-f]{16}|)\.([0-9a-f]{12})\.[0-9a-f]{24}$/;
 
@@ -38,6 +38,11 @@ export interface Signature extends Pick<SignedContent, 'challenge' | 'nonce'> {
 export function parseSignature(transaction: string | null | undefined): Signature | null {
   const match = SIGNATURE.exec(transaction ?? '');
   return match && { keyId: Number(match[1]), challenge: match[2]!, nonce: match[3]! };
+}
+
+/** What all attempts at one command have in common. */
+export function commandName(transaction: string): string {
+  return parseSignature(transaction)?.nonce ?? transaction;
 }
 
 /** Returns the transaction of the signed command. */

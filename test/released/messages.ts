@@ -143,6 +143,17 @@ export const MESSAGES: Readonly<Record<string, readonly [FrameHeader, Content]>>
   mandate: [HEADER, { kind: 'mandate', pad: 0, history: 7 }],
   recall: [HEADER, { kind: 'recall', pad: 0, id: 7 }],
   whereabouts: [HEADER, { kind: 'whereabouts', id: 7, answer: 'contacts' }],
+  deadline: [
+    HEADER,
+    {
+      kind: 'deadline',
+      stage: 'due',
+      inMs: 7_200_000,
+      needsMs: 60_000,
+      rankMs: 7_000_000,
+      pads: [1],
+    },
+  ],
   forecast: [HEADER, { kind: 'forecast', charging: true, lastsMs: 7_200_000, needsMs: 60_000 }],
   election: [HEADER, { kind: 'election', epoch: 8 }],
   answer: [HEADER, { kind: 'answer', epoch: 8 }],

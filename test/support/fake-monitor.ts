@@ -134,7 +134,7 @@ export async function openFakeMonitor(options: FakeMonitorOptions): Promise<Fake
   };
   const gate = new Gate(access, Date.now);
   const session = routesOf(
-    { ...access, monitor: {} as never, replyWithinMs: 5000, metrics: null },
+    { readCharge: () => ({}), ...access, monitor: {} as never, replyWithinMs: 5000, metrics: null },
     gate,
     { restart() {} } as never,
   ).get('/api/session')!;

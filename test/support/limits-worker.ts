@@ -38,7 +38,14 @@ async function endlessCommand(): Promise<string> {
   );
   const headers = { 'content-type': 'application/json' };
   const request = Object.assign(body, { headers }) as unknown as IncomingMessage;
-  const answer = await answerCommand({} as WebMonitor, request, 'somebody');
+  const answer = await answerCommand(
+    { monitor: {} as WebMonitor, readCharge: () => ({}) },
+    request,
+    {
+      name: 'somebody',
+      access: 'command',
+    },
+  );
   return `${answer.status} ${answer.body}`;
 }
 

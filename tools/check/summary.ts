@@ -351,10 +351,14 @@ function chargingRows({ charging, batteries = [] }: SwarmConfig): Row[] {
 
 function scheduleRows({ schedule = [], timeZone }: Charging): Row[] {
   const zone = timeZone ?? "each board's time zone";
-  return schedule.map(({ from, to, days, ...levels }) => [
-    'schedule',
-    `${days?.join(', ') ?? 'daily'} ${from} to ${to} (${zone}): ${levelTexts(levels).join(', ')}`,
-  ]);
+  return schedule.map(({ days, ...entry }) => {
+    const { from, to, by, ...levels } = { from: '', to: '', by: '', ...entry };
+    const time = by ? `by ${by}` : `${from} to ${to}`;
+    return [
+      'schedule',
+      `${days?.join(', ') ?? 'daily'} ${time} (${zone}): ${levelTexts(levels).join(', ')}`,
+    ];
+  });
 }
 
 /** Robots with equal settings share a row. */

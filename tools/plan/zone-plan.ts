@@ -19,7 +19,7 @@ import {
   withMeanBattery,
 } from '../../sim/plan/index.ts';
 import { allRobots } from '../../src/protocol/index.ts';
-import { withReserve } from '../../src/roles/charging/index.ts';
+import { windowsOf, withReserve } from '../../src/roles/charging/index.ts';
 import { DUTY_DEFAULTS, type GivenTimes, timesOf } from './duty-defaults.ts';
 
 export interface Fleet {
@@ -72,7 +72,7 @@ export function zonePlanOf(
     requestBelow,
     chargeTo,
     topUpBelow,
-    schedule: fleet.charging.schedule,
+    schedule: fleet.charging.schedule && windowsOf(fleet.charging.schedule),
   };
   const plan = fleetPlanOf({ ...fleet, robots }, shared);
   const warning = warningOf(plan, shared, robots);

@@ -10,8 +10,8 @@ export function createExtension(context: ExtensionContext): TelemetryExtension |
   const { roster, zone, relays, telemetry } = config;
   if (!local?.serial || !telemetry?.gateway) return null;
   // Proxied members get the same integrations, under the gateway's login and keys.
-  const { integrations, credentials, version, platform, names, ring, nowMs } = context;
-  const inherited = { integrations, credentials, version, platform, names, ring, nowMs };
+  const { integrations, credentials, version, platform, names, ring, nowMs, timeZone } = context;
+  const inherited = { integrations, credentials, version, platform, names, ring, nowMs, timeZone };
   return startRadioTelemetry({
     ...local,
     ...local.serial,

@@ -3,7 +3,12 @@
  * so add keys but never rename them.
  */
 
-import type { OrderName, PadPhase, Phase } from '../../../src/roles/index.ts';
+import {
+  type OrderName,
+  type PadPhase,
+  type Phase,
+  UNAVAILABLE_REASONS,
+} from '../../../src/roles/index.ts';
 import { type AnnouncedMember, binarySensor, button, type Entity, sensor } from './entity.ts';
 import {
   ALARM,
@@ -32,6 +37,7 @@ const ROBOT_PHASES: Readonly<Record<Phase, true>> = {
   fault: true,
 };
 const PAD_PHASES = ['free', 'leased', 'held', 'draining'] as const satisfies PadPhase[];
+const SECONDS = { deviceClass: 'duration', unit: 's' } as const;
 
 export function entitiesOf({ kind, id }: Pick<AnnouncedMember, 'kind' | 'id'>): readonly Entity[] {
   return kind === 'robots' ? robotEntities() : padEntities(id);
@@ -57,6 +63,13 @@ export function robotEntities(): readonly Entity[] {
       icon: 'mdi:human-queue',
       isMeasured: true,
     }),
+    binarySensor('available', 'Available', onOff('available'), { icon: 'mdi:robot-happy' }),
+    sensor('unavailable_reason', 'Unavailable because', field('unavailableReason'), {
+      deviceClass: 'enum',
+      options: UNAVAILABLE_REASONS,
+    }),
+    sensor('available_in', 'Available in', field('availableInSeconds'), SECONDS),
+    sensor('charge_time_left', 'Charging time left', field('chargeSecondsLeft'), SECONDS),
     binarySensor('held', 'On hold', onOff('held'), { icon: 'mdi:hand-back-right' }),
     binarySensor('parked', 'Parked', isPresent('parkedBy'), { icon: 'mdi:parking' }),
     binarySensor('disabled', 'Disabled', isPresent('disabled'), { icon: 'mdi:robot-off' }),

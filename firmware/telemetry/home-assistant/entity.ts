@@ -25,7 +25,7 @@ interface EntityBase {
 interface SensorEntity extends EntityBase {
   readonly platform: 'sensor';
   readonly template: string;
-  readonly deviceClass?: 'battery' | 'enum';
+  readonly deviceClass?: 'battery' | 'duration' | 'enum';
   /** The possible values of an enum. */
   readonly options?: readonly string[];
   readonly unit?: string;

@@ -112,8 +112,11 @@ export function createVdaFeed(options: VdaFeedOptions): Telemetry {
     });
   const showState = () => {
     if (facts === null || !up) return;
+    const { available = '', unavailableReason = '' } = facts.availability;
     const steady = {
       ...facts,
+      // The countdowns travel with the other changes.
+      availability: { available, unavailableReason },
       battery: gauge.isFlickering && facts.battery !== null ? 0 : facts.battery,
       charging: !contact.isFlickering && facts.charging,
     };

@@ -140,6 +140,8 @@ function information({ infoDescription }: Dialect, facts: RobotFacts): object[] 
   }
   if (waiting !== null)
     add('waiting', 'INFO', waitSentence(waiting), { pad: waiting.pad, reason: waiting.reason });
+  const { available, unavailableReason = 'available' } = facts.availability;
+  if (available) add('availability', 'INFO', unavailableReason, facts.availability);
   if (held) add('hold', 'INFO', 'on hold: the robot does not request a pad automatically');
   if (parkedBy !== null)
     add('parked', 'INFO', 'parked: the robot does not work until it is resumed', { by: parkedBy });

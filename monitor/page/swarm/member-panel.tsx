@@ -24,6 +24,7 @@ import { useWaitText } from './wait-reason.tsx';
 import './member-history.css';
 import './member-panel.css';
 
+const loadAvailability = async () => (await import('./availability.tsx')).Availability;
 const loadBattery = async () => (await import('./battery-facts.tsx')).BatteryKnowledge;
 const loadDiagnostics = async () => (await import('./member-diagnostics.tsx')).Diagnostics;
 const loadHistory = async () => (await import('./member-history.tsx')).MemberHistory;
@@ -75,6 +76,9 @@ export function MemberPanel({ id, store, access }: Props) {
       )}
       {member !== null && <MemberMarks member={member} store={store} />}
       {robot !== null && <RobotFacts robot={robot} store={store} />}
+      {robot?.available !== undefined && (
+        <Lazy what="availability" load={loadAvailability} props={{ robot, store }} />
+      )}
       {pad !== null && (
         <>
           <Occupant pad={pad} store={store} />

@@ -18,7 +18,8 @@ import { alarmOf } from './take-alarms.ts';
 import { isBeingServed } from './wait-conditions.ts';
 import { type Obstacle, ZoneAnalysis } from './zone-analysis.ts';
 
-export interface PlannedCommand extends Pick<CommandRequest, 'verb' | 'member' | 'moved'> {
+export interface PlannedCommand
+  extends Pick<CommandRequest, 'verb' | 'member' | 'moved' | 'until'> {
   /** The pads that return to service together with this command. */
   readonly reopened?: readonly string[];
 }
@@ -56,7 +57,7 @@ export function caveatOf(
   }
 }
 
-function ownCaveat({ verb }: PlannedCommand, robot: RobotFacts): Fix | null {
+function ownCaveat({ verb, until }: PlannedCommand, robot: RobotFacts): Fix | null {
   const { id, fault, held } = robot;
   if (!robot.member)
     return advise`${id} is not a member of the swarm, so it gets no turn. To add it, run ${roost('member add', id)}.`;
@@ -64,6 +65,8 @@ function ownCaveat({ verb }: PlannedCommand, robot: RobotFacts): Fix | null {
     return `${id} tries to continue, but cannot charge if its fault remains: ${fault}`;
   if (fault !== null)
     return advise`${id} cannot charge while it has a fault: ${fault}. Fix the cause, and run ${roost('resume', id)} if the fault remains.`;
+  if (held && until)
+    return advise`${id} is on hold, so it will not charge for its deadline. Run ${roost('resume', id)} in time.`;
   // Parking ends no hold, which may protect a repair.
   if (held && verb === 'park')
     return advise`${id} is on hold too, so it will not request a pad. When it may use one again, run ${roost('resume', id)}, then ${roost('park', id)} to keep it charged.`;

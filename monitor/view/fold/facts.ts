@@ -157,6 +157,15 @@ export interface RobotFacts extends MemberFacts {
   batteryFacts?: BatteryFacts | undefined;
   /** The last reported countdown of the current charge, and when it runs out. */
   chargeEnd?: { readonly secondsLeft: number; readonly atMs: number } | undefined;
+  /** As last reported, and when that is expected to change. */
+  availability?:
+    | {
+        readonly reason: string | null;
+        readonly seconds: number | undefined;
+        readonly untilMs: number;
+      }
+    | undefined;
+  requests?: Reported<'requests'> | undefined;
   /** It keeps working while it is in a queue. */
   working: boolean;
   stay: ReportedStay | null;

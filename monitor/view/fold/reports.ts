@@ -103,6 +103,8 @@ export function takeRobot(
   robot.chargeSeconds = state.chargeSeconds;
   robot.batteryFacts = state.batteryFacts ?? undefined;
   robot.working = state.working ?? false;
+  robot.requests = state.requests ?? undefined;
+  takeAvailability(robot, state, retained, atMs);
   takeAdmissions(robot, state, retained, atMs);
   const waiting = state.waiting ?? null;
   // The age of a retained countdown is unknown.
@@ -129,6 +131,20 @@ function takeAdmissions(
     return [pad, Math.abs(atMs - knownMs) < JITTER_MS ? knownMs : atMs] as const;
   });
   robot.admittedAtMs = new Map(times);
+}
+
+/** The age of a retained countdown is unknown, and a repeated one must not restart. */
+function takeAvailability(
+  robot: RobotFacts,
+  state: MemberState,
+  retained: boolean,
+  nowMs: number,
+): void {
+  const reason = state.unavailableReason ?? null;
+  const seconds = retained ? undefined : (state.availableInSeconds ?? state.availableForSeconds);
+  if (state.available === undefined) robot.availability = undefined;
+  else if (reason !== robot.availability?.reason || seconds !== robot.availability.seconds)
+    robot.availability = { reason, seconds, untilMs: nowMs + 1000 * (seconds ?? 0) };
 }
 
 /** A gateway repeats its last state, which must not restart the countdown. */

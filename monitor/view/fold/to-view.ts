@@ -84,12 +84,25 @@ export function toRobotView(robot: RobotFacts, nameOf: NameOf): RobotView {
     ...(robot.chargeSeconds !== undefined && { chargeSeconds: robot.chargeSeconds }),
     ...(robot.batteryFacts && { batteryFacts: robot.batteryFacts }),
     ...(robot.chargeEnd && !isDown(robot) && { chargeEndsAtMs: robot.chargeEnd.atMs }),
+    ...availabilityView(robot),
+    ...(robot.requests && { requests: robot.requests }),
     ...(robot.working && isAsking(robot) && { working: true }),
     member,
     pad: stay?.pad ?? null,
     wait,
     waiting,
     entries,
+  };
+}
+
+function availabilityView(robot: RobotFacts): Partial<RobotView> {
+  if (!robot.availability) return {};
+  if (isDown(robot)) return { available: false, unavailableReason: 'offline' };
+  const { reason, seconds, untilMs } = robot.availability;
+  return {
+    available: reason === null,
+    ...(reason !== null && { unavailableReason: reason }),
+    ...(seconds !== undefined && { availabilityEndsAtMs: untilMs }),
   };
 }
 

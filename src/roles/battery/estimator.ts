@@ -208,6 +208,13 @@ export class Estimator implements BatteryForecast {
     return shownMs ?? (isTimed || time.isKnown ? time.chargeMs(pad, from, to) : null);
   }
 
+  /** Like `chargeMs`, but follows the taper closely, as a plan for several visits must. */
+  plannedChargeMs(pad: PadIndex, from: number, to: number): number | null {
+    const isTimed = this.followsVoltage || this.cycle.timed !== null;
+    const shownMs = isTimed ? null : this.rates.curveMs(pad, from, Math.min(to, this.limit ?? to));
+    return shownMs ?? this.chargeMs(pad, from, to);
+  }
+
   hasChargedOn(pad: PadIndex): boolean {
     return pad in this.estimate.timedMs || this.rates.hasChargedOn(pad);
   }

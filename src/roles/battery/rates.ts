@@ -17,6 +17,8 @@ interface Sample {
 
 /** The time without a change of the reading says something after this many `settleMs`. */
 const FIRST_USE_SETTLES = 40;
+/** By decile that no charge has shown yet: how much slower a tapering charger gets within it. */
+const UNSEEN_SLOWING: Readonly<Record<number, number>> = { 8: 2, 9: 3 };
 const DECILE_KEYS = Array.from({ length: 10 }, (_, decile) => `charging/${decile}`);
 /** By pad and decile. A newly built key would be hashed again at each lookup. */
 const PAD_KEYS = Array.from({ length: MAX_PADS }, (_, pad) =>
@@ -130,6 +132,25 @@ export class Rates {
     for (let decile = decileOf(from); 10 * decile < to; decile += 1) {
       const points = Math.max(0, Math.min(to, 10 * decile + 10) - Math.max(from, 10 * decile));
       sumMs += points * (this.decileMs(decile, pad) ?? usualMs);
+    }
+    return sumMs;
+  }
+
+  /** A decile's rate is mostly that of its last points, so this begins nearer to the one before. */
+  curveMs(pad: PadIndex, from: number, to: number): number | null {
+    const usualMs = this.pointMs.charging;
+    if (usualMs === undefined) return null;
+    let sumMs = 0;
+    let lastMs: number | undefined;
+    for (let decile = Math.max(0, decileOf(from) - 1); 10 * decile < to; decile += 1) {
+      const unseenMs =
+        (lastMs ?? this.decileMs(decile + 1, pad) ?? usualMs) * (UNSEEN_SLOWING[decile] ?? 1);
+      const endMs = this.decileMs(decile, pad) ?? unseenMs;
+      const startMs = ((lastMs ?? endMs) + endMs) / 2;
+      const low = Math.max(from - 10 * decile, 0);
+      const high = Math.min(to - 10 * decile, 10);
+      if (high > low) sumMs += (high - low) * (startMs + ((endMs - startMs) * (low + high)) / 20);
+      lastMs = endMs;
     }
     return sumMs;
   }

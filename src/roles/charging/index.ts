@@ -2,4 +2,5 @@
 
 export * from './levels.ts';
 export { POLICY_NAMES, type PolicyName } from './policy.ts';
+export * from './requests.ts';
 export * from './schedule.ts';

@@ -11,7 +11,6 @@ export type Weekday = (typeof WEEKDAYS)[number];
 export const MINUTES_PER_DAY = 24 * 60;
 export const MINUTES_PER_WEEK = WEEKDAYS.length * MINUTES_PER_DAY;
 
-/** One entry of `charging.schedule`. */
 export interface ScheduleWindow extends LevelOverrides {
   /** The start as `HH:MM`, included. */
   readonly from: string;
@@ -19,6 +18,45 @@ export interface ScheduleWindow extends LevelOverrides {
   readonly to: string;
   /** The days on which the window starts. Defaults to every day. */
   readonly days?: readonly Weekday[] | undefined;
+}
+
+/** A request to have `chargeTo` at the time `by`, on each of these days. */
+export interface ScheduleDeadline extends Pick<ScheduleWindow, 'days'> {
+  readonly by: string;
+  readonly chargeTo: number;
+}
+
+/** One entry of `charging.schedule`. */
+export type ScheduleEntry = ScheduleWindow | ScheduleDeadline;
+
+export function windowsOf(schedule: readonly ScheduleEntry[]): ScheduleWindow[] {
+  return schedule.filter((entry) => 'from' in entry);
+}
+
+/** The first deadline after a minute of the week. Of two at one time, the later entry wins. */
+export function nextDeadline(
+  schedule: readonly ScheduleEntry[],
+  minuteOfWeek: number,
+): { readonly inMinutes: number; readonly to: number } | undefined {
+  const deadlines = schedule.filter((entry) => 'by' in entry).reverse();
+  const all = deadlines.flatMap(({ by, days, chargeTo }) =>
+    spansOf({ from: by, to: by, days }).map(({ start }) => ({
+      inMinutes: modulo(start - minuteOfWeek, MINUTES_PER_WEEK) || MINUTES_PER_WEEK,
+      to: chargeTo,
+    })),
+  );
+  return all.sort((a, b) => a.inMinutes - b.inMinutes)[0];
+}
+
+/** Minutes until the schedule stops parking the robots; undefined if it does not, or never stops. */
+export function parkedMinutes(
+  schedule: readonly ScheduleEntry[],
+  minuteOfWeek: number,
+): number | undefined {
+  let minutes = 0;
+  while (minutes < MINUTES_PER_WEEK && overridesAt(schedule, minuteOfWeek + minutes)?.park)
+    minutes += minutesUntilChange(schedule, minuteOfWeek + minutes)!;
+  return minutes > 0 && minutes < MINUTES_PER_WEEK ? minutes : undefined;
 }
 
 /** Parses `H:MM` or `HH:MM`, from 00:00 to 24:00. Returns null for any other text. */
@@ -33,11 +71,11 @@ export function minuteOfDay(time: string): number | null {
  * later entry wins for each level that it sets. The minute may be fractional or beyond one week.
  */
 export function overridesAt(
-  schedule: readonly ScheduleWindow[],
+  schedule: readonly ScheduleEntry[],
   minuteOfWeek: number,
 ): LevelOverrides | null {
   let overrides: LevelOverrides | null = null;
-  for (const window of schedule) {
+  for (const window of windowsOf(schedule)) {
     const isActive = spansOf(window).some(
       ({ start, minutes }) => modulo(minuteOfWeek - start, MINUTES_PER_WEEK) < minutes,
     );
@@ -51,10 +89,10 @@ export function overridesAt(
 
 /** Minutes until a window next starts or ends, always above 0; null without windows. */
 export function minutesUntilChange(
-  schedule: readonly ScheduleWindow[],
+  schedule: readonly ScheduleEntry[],
   minuteOfWeek: number,
 ): number | null {
-  const waits = schedule
+  const waits = windowsOf(schedule)
     .flatMap(spansOf)
     .flatMap(({ start, minutes }) => [start, start + minutes])
     .map((edge) => modulo(edge - minuteOfWeek, MINUTES_PER_WEEK) || MINUTES_PER_WEEK);

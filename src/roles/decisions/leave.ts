@@ -12,7 +12,7 @@ import {
 } from '../battery/charge-verdict.ts';
 import { midpointOf, targetPercent, WORTHWHILE_PERCENT } from '../charging/levels.ts';
 import { MAX_URGENCY, policyOf } from '../charging/policy.ts';
-import { isUsable, type PadOutlook, type Prospect } from '../queue/outlook.ts';
+import { isUsable, type PadOutlook, type Prospect, urgentWaits } from '../queue/outlook.ts';
 import { timeToGiveWayMs } from './scarcity.ts';
 import { lastsMs, needGoal, type Situation } from './situation.ts';
 
@@ -74,16 +74,15 @@ export function decideLeave(
   return { reason, atMs, goal, expectedAtMs };
 }
 
-function urgentWaits({ queue }: PadOutlook): boolean {
-  return queue.some(({ urgency }) => urgency === MAX_URGENCY);
-}
-
 /**
  * The level at which a charge is complete. A schedule cannot raise it while another robot waits.
  * A visit that began in the taper, at `from`, must still be worth its docking.
  */
 export function goalAt(situation: Situation, { pad, queue }: PadOutlook, from = 0): number {
-  const { levels, targets } = situation;
+  const { levels, targets, demand } = situation;
+  // A visit for a deadline that has passed ends as soon as the robot can work.
+  const asked = demand.goal ?? (demand.reason === 'deadline' ? midpointOf(levels) : null);
+  if (asked !== null) return Math.max(asked, needGoal(situation));
   const limit = targetPercent(levels, policyOf(levels).looksAhead ? queue.length : 0);
   const goal = queue.length > 0 ? Math.min(targets.chargeTo, limit) : targets.chargeTo;
   const shortened = skipsTaper(situation, queue.length) ? withoutTaper(situation, pad, goal) : goal;
@@ -124,15 +123,18 @@ function earlyLevel(
   const enough = Math.floor(midpointOf(levels)) + 1;
   const worthwhile = (visit.firstPercent ?? 0) + WORTHWHILE_PERCENT;
   const isTopUp = demand.reason === 'top-up';
-  const optional = Math.max(isTopUp ? levels.requestBelow + 1 : enough, need);
+  const isOptional = isTopUp || demand.reason === 'deadline';
+  const optional = Math.max(isOptional ? levels.requestBelow + 1 : enough, need);
   if (urgentWaits(pad)) {
     // A robot that lacks charge for its job asks again at once, so each of its visits must gain some.
     const level = Math.min(optional, Math.max(enough, worthwhile));
     return [visit.isPaused ? 'paused' : 'give-way', level];
   }
-  if (isCalled && demand.command === null) return ['called', optional];
+  if (demand.deadline || demand.command !== null) return ['give-way', NEVER];
+  if (isCalled) return ['called', optional];
+  const givesWay = isTopUp ? pad.queue.length > 0 : pad.queue.some(({ isDue }) => isDue);
   // A top-up that ended below the midpoint would soon be followed by a needed charge.
-  return ['give-way', isTopUp && pad.queue.length > 0 ? Math.max(enough, worthwhile, need) : NEVER];
+  return ['give-way', givesWay ? Math.max(enough, worthwhile, need) : NEVER];
 }
 
 /** A visit to a pad for which other robots wait. */

@@ -8,7 +8,7 @@ import {
   WORTHWHILE_PERCENT,
 } from '../charging/levels.ts';
 import { MAX_URGENCY, policyOf } from '../charging/policy.ts';
-import { type PadOutlook, works } from '../queue/outlook.ts';
+import { type PadOutlook, urgentWaits, works } from '../queue/outlook.ts';
 import { bestPad } from './pad.ts';
 import { isTooLong, savesForOutage } from './rest.ts';
 import { hasRoom, lacksCharge, type RequestReason, type Situation } from './situation.ts';
@@ -73,7 +73,7 @@ function reviewRequest(situation: Situation, pad: PadOutlook): Wish {
     const holdsUp = isSlow && pad.before < pad.queue.length;
     return holdsUp ? { wantsPad: false, reason: 'holds-up-others' } : wishFor(reason);
   }
-  if (reason === 'job') return wishFor(null);
+  if (reason === 'job' || reason === 'deadline') return wishFor(null);
   // A top-up ends immediately for an urgent request, and would begin again after a withdrawal.
   if (report.activity === 'busy')
     return wishFor(reason === 'early' && urgencyIn(situation) === MAX_URGENCY ? reason : null);
@@ -94,6 +94,7 @@ export function needOf(situation: Situation, queuedAt: PadOutlook | null): Reque
   // The next reading of a coarse gauge would already be critical.
   const isLastStep = gauge.step > 1 && percent - gauge.step <= levels.criticalBelow;
   if (percent <= lowAt || isLastStep || situation.isCritical) return 'low';
+  if (situation.demand.deadline === 'due' && !situation.pads.some(urgentWaits)) return 'deadline';
   // Only the settled reading shows what the last charge has achieved.
   if (!isBusy && !battery.isSettling && lacksCharge(situation)) return 'job';
   const isLate = isLateAt(situation, queuedAt, percent, lowAt);
@@ -116,7 +117,8 @@ function isLateAt(
   // A top-up starts only at a free pad, which then idles for the drive. A queue keeps it busy.
   const spareMs = battery.workMs(percent, lowAt + SPARE_POINTS);
   const missesTopUp = topsUp(levels) && spareMs !== null && Math.max(0, spareMs) < (waitMs ?? 0);
-  if (missesTopUp && !isBusy && !isParked && hasRoom(situation)) return true;
+  if (missesTopUp && !isBusy && !isParked && hasRoom(situation) && !awaitsSlot(situation))
+    return true;
   const travelMs = Math.max(report.reachMs?.[pad.pad] ?? 0, trips.longestMs ?? 0);
   const workMs = battery.workMs(percent, lowAt);
   // A wait or a drive of unknown cost may be too long, so a busy robot spends only half its margin.
@@ -152,10 +154,16 @@ function mustSave(situation: Situation, isQueued: boolean): boolean {
   return savesForOutage(situation, isQueued) || situation.pads.some(isLong);
 }
 
+/** The pads are planned for a deadline. */
+function awaitsSlot({ demand, nowMs }: Situation): boolean {
+  return demand.deadline !== undefined || nowMs > (demand.topsUpUntilMs ?? nowMs);
+}
+
 function couldTopUp(situation: Situation): boolean {
   const { percent, followsVoltage, isSettling } = situation.battery;
   const { activity } = situation.report;
   if (percent === null || activity === 'busy' || (followsVoltage && isSettling)) return false;
+  if (awaitsSlot(situation)) return false;
   // A parked robot goes to a pad at any level.
   if (situation.isParked) return true;
   const { topUpBelow, chargeTo, idleTopsUp } = situation.targets;
@@ -177,7 +185,8 @@ export function urgencyIn(situation: Situation, announced: Urgency | null = null
   const { battery, levels, demand, defect, visitMs, idleShare } = situation;
   if (demand.reason === 'top-up' || defect) return announced ?? 0;
   const policy = policyOf(levels);
-  const byLevel = urgencyOf(battery.percent, levels);
+  // A deadline ranks like a robot that is about to stop working.
+  const byLevel = urgencyOf(battery.percent, levels) || (demand.deadline === 'due' ? 1 : 0);
   const urgency = policy.urgencyOf({ byLevel, emptyMs: emptyMs(situation), visitMs, idleShare });
   const isNews = urgency === MAX_URGENCY || policy.looksAhead || topsUp(levels);
   return announced === null || (isNews && urgency > announced) ? urgency : announced;

@@ -8,6 +8,7 @@ export type RestReason =
   | 'job'
   | 'command'
   | 'critical'
+  | 'deadline' // the robot keeps its level until then
   | 'outage' // no pad works
   | 'long-wait' // the battery would not outlast the queue
   | 'next'; // the pad is about to become free
@@ -67,6 +68,7 @@ function reasonInQueue(
 
 function reasonOutside(situation: Situation, isResting: boolean): RestReason | null {
   if (situation.isCritical) return 'critical';
+  if (situation.demand.deadline === 'met') return 'deadline';
   const needsPad = situation.report.activity !== 'busy' && isLow(situation, isResting);
   if (!needsPad && !savesForOutage(situation, isResting)) return null;
   const isLost = ({ health, backOff }: PadOutlook): boolean =>

@@ -11,6 +11,7 @@ import type { PadOutlook } from '../queue/outlook.ts';
 export type RequestReason =
   | 'low' // the battery is low, or its last charge was interrupted
   | 'job' // the next job needs more charge
+  | 'deadline' // a request's level must be reached in time
   | 'early' // the battery would run too low in the queue if the robot asked later
   | 'top-up' // the robot could use a pad that no other robot needs
   | 'command'; // an operator has asked for a charge
@@ -35,6 +36,12 @@ export interface Demand {
   readonly shortTopUps: number;
   /** Since when the robot could have topped up; null while it cannot. */
   readonly topUpSinceMs: number | null;
+  /** The level that a request sets for the visit. */
+  readonly goal?: number | undefined;
+  /** The robot must charge for a deadline now, or must keep its level until then. */
+  readonly deadline?: 'due' | 'met' | undefined;
+  /** A later top-up would delay the visits for a deadline. */
+  readonly topsUpUntilMs?: number | undefined;
 }
 
 export interface LastVisit {
@@ -89,14 +96,17 @@ export interface Situation {
 /** The robot charges this far beyond a stated need: undocking uses some, and timing is imprecise. */
 const NEED_MARGIN = { shown: 2, timed: 4 } as const;
 
+export function marginOf({ followsVoltage }: BatteryForecast): number {
+  return NEED_MARGIN[followsVoltage ? 'timed' : 'shown'];
+}
+
 export function needGoal({ report: { needPercent }, battery }: Situation): number {
-  const margin = NEED_MARGIN[battery.followsVoltage ? 'timed' : 'shown'];
-  return needPercent === undefined ? 0 : Math.min(needPercent + margin, 100);
+  return needPercent === undefined ? 0 : Math.min(needPercent + marginOf(battery), 100);
 }
 
 export function isFull(situation: Situation): boolean {
-  const { battery, targets } = situation;
-  const goal = Math.max(targets.chargeTo, needGoal(situation));
+  const { battery, targets, demand } = situation;
+  const goal = Math.max(targets.chargeTo, demand.goal ?? 0, needGoal(situation));
   return (battery.percent ?? 0) >= goal && !battery.isSettling;
 }
 

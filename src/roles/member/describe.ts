@@ -18,6 +18,7 @@ import {
 } from '../../protocol/index.ts';
 import type { BatteryFacts } from '../battery/facts.ts';
 import type { DockState, Problems } from '../body.ts';
+import type { Availability, RequestStatus } from '../charging/requests.ts';
 import type { RestReason } from '../decisions/rest.ts';
 import type { Wait } from '../queue/wait-status.ts';
 import type { AlarmStatus, Phase } from '../status.ts';
@@ -60,7 +61,9 @@ type ProtocolStatus = {
   readonly pads: readonly PadStatus[];
 };
 
-type RobotStatus = {
+type RobotStatus = Partial<Availability> & {
+  /** The latest results, and then the open requests to charge. Absent without any. */
+  readonly requests?: readonly RequestStatus[];
   readonly battery?: number | null;
   readonly place?: DockState;
   readonly charging?: boolean | null;

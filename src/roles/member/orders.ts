@@ -20,6 +20,7 @@ import {
   type RecallEnded,
   type Service,
 } from '../../protocol/index.ts';
+import type { ChargeOrder } from '../charging/requests.ts';
 import { changeInput, type MemberOrder } from './member-orders.ts';
 import { removalInput } from './removal-order.ts';
 
@@ -31,7 +32,7 @@ interface Order {
   /** The command may set a robot in motion, so a disabled robot refuses it. */
   readonly drives?: true;
   /** Executes the command for a robot. Without it, firmware/telemetry/commands.ts executes it. */
-  readonly robot?: (robot: OrderedRobot, change: MemberOrder | undefined) => Answer;
+  readonly robot?: (robot: OrderedRobot, given: CommandInput) => Answer;
   readonly pad?: (member: Member, pad: PadIndex) => Answer;
   /** A command with this description is a top-level command of the command line. */
   readonly help?: string;
@@ -45,13 +46,19 @@ type Answer = MemberInput | string | null | undefined;
 const TABLE = {
   charge: {
     drives: true,
-    robot: ({ commands }) => commands.charge(),
+    robot: ({ commands }, { charge }) => commands.charge(charge),
     pad: () => BARE_CONTACTS,
     help: 'send a robot to charge, or power a pad to wake a robot with an empty battery',
     result: {
       robot: 'will charge at its next turn',
       pad: 'is powering on to wake a robot with an empty battery',
     },
+  },
+  cancel: {
+    isStored: true,
+    robot: ({ commands }) => commands.cancel(),
+    help: "withdraw a robot's requests to charge",
+    result: { robot: 'no longer follows a request to charge' },
   },
   release: {
     isStored: true,
@@ -77,6 +84,13 @@ const TABLE = {
     robot: ({ commands }) => commands.park(),
     help: 'stop a robot from working, and keep it charged',
     result: { robot: 'is parked: it stops working, and is kept charged until you resume it' },
+  },
+  /** A separate command, so that software can end its parking, but no hold and no fault. */
+  unpark: {
+    isStored: true,
+    drives: true,
+    robot: ({ commands }) => commands.unpark(),
+    result: { robot: 'is no longer parked' },
   },
   disable: {
     isStored: true,
@@ -116,7 +130,6 @@ const TABLE = {
   stop: {},
   member: { robot: changeMembers, needs: 'change' },
   travel: { needs: 'zone' },
-  cancel: { robot: ({ commands }) => commands.cancel() },
   /** The hold that precedes a shutdown. It ends with the next start. */
   quiesce: { robot: ({ commands }) => commands.hold(false) },
   relearn: {
@@ -145,6 +158,8 @@ export const VERBS = ORDER_NAMES.filter((name): name is Verb => 'robot' in ORDER
 export const OPERATOR_VERBS = VERBS.filter(
   (name): name is OperatorVerb => 'result' in ORDERS[name],
 );
+/** What the account and the token of the owner's software may send to robots. */
+export const SOFTWARE_VERBS: readonly OperatorVerb[] = ['charge', 'cancel', 'park', 'unpark'];
 /** The commands that can target a pad. */
 export const PAD_ORDERS = ORDER_NAMES.filter((name) => 'pad' in ORDERS[name]);
 
@@ -156,6 +171,8 @@ export interface CommandInput {
   readonly pad?: PadIndex | undefined;
   /** For the release of a pad: the ID of the robot that an operator has moved off it. */
   readonly moved?: string | undefined;
+  /** Set for a `charge` that has a name, a level or a deadline. */
+  readonly charge?: ChargeOrder | undefined;
   /** Set only for the `member` command. */
   readonly member?: MemberOrder | undefined;
 }
@@ -171,8 +188,9 @@ export interface OrderedRobot extends OrderedPad {
   /** Forgets what the robot has learned about its battery. */
   readonly relearn: () => undefined;
   readonly commands: {
-    /** These three return the reason for a refusal, or null. */
-    charge(): string | null;
+    /** These four return the reason for a refusal, or null. */
+    charge(order: ChargeOrder | undefined): string | null;
+    unpark(): string | null;
     cancel(): string | null;
     release(): string | null;
     /** A hold that `lasts` survives restarts. */
@@ -193,7 +211,7 @@ export function executeRobotCommand(robot: OrderedRobot, given: CommandInput): O
   const { disabled, movedOnHold } = notesOf(durable);
   const isResumed = movedOnHold && given.verb === 'resume';
   if (order.drives && disabled && !isResumed) return disabledText(memberId(roster, self));
-  return applyAnswer(robot, order.robot!(robot, given.member));
+  return applyAnswer(robot, order.robot!(robot, given));
 }
 
 export function disabledText(id: string): string {
@@ -277,7 +295,7 @@ function drain(member: Member, pad: PadIndex): Answer {
   return isHeld ? `${member.padId(pad)} is already on hold` : answer;
 }
 
-function changeMembers({ member }: OrderedRobot, order: MemberOrder | undefined): Answer {
+function changeMembers({ member }: OrderedRobot, { member: order }: CommandInput): Answer {
   if (order === undefined) return 'a membership change and a robot ID are required';
   if (order.how === 'probe') return { type: 'introduce' };
   return (order.repairs === undefined && whyNotLeading(member)) || changeInput(member, order);

@@ -190,6 +190,8 @@ export class PadController implements Role {
         break;
       }
       case 'levels':
+      case 'calendar':
+      case 'all-saved':
       case 'new-program':
       case 'charging':
       case 'body':

@@ -12,6 +12,7 @@ import {
   type PadUse,
 } from '../../protocol/index.ts';
 import { addDuration, typicalMs, UNKNOWN_DURATION } from '../battery/duration-estimate.ts';
+import type { Claims } from './claims.ts';
 import { type DatedForecast, prospectOf } from './hints.ts';
 import { MIN_REAL_VISIT_SETTLES, type PadHealth, type PadOutlook, type Waiter } from './outlook.ts';
 import type { Listed, OverheardQueues } from './overheard-queues.ts';
@@ -54,8 +55,10 @@ export class Lookout {
   private readonly member: Member;
   private readonly queues: OverheardQueues;
   private readonly settleMs: number;
+  private readonly claims: Claims;
 
-  constructor(member: Member, queues: OverheardQueues, settleMs: number) {
+  constructor(member: Member, queues: OverheardQueues, settleMs: number, claims: Claims) {
+    this.claims = claims;
     this.member = member;
     this.queues = queues;
     this.settleMs = settleMs;
@@ -159,7 +162,13 @@ export class Lookout {
       if (other === self || other === robot) continue;
       const { lastsMs, needsMs } = prospectOf(this.forecasts[other], false, this.settleMs, atMs);
       const visitMs = needsMs ?? usualMs;
-      queue.push({ robot: other, urgency, lastsMs, needsMs });
+      queue.push({
+        robot: other,
+        urgency,
+        lastsMs,
+        needsMs,
+        isDue: this.claims.isDue(other, atMs),
+      });
       if (visitMs !== null) waitMs = (waitMs ?? 0) + visitMs;
       else waitMs ||= null;
     }

@@ -1,5 +1,6 @@
 /** What a robot expects of each pad. Its decisions, its program and its published state all use this. */
 import type { MemberIndex, PadIndex, PadUse, Urgency } from '../../protocol/index.ts';
+import { MAX_URGENCY } from '../charging/policy.ts';
 
 /**
  * In multiples of `settleMs`. A shorter visit has charged no real battery, and says nothing about other
@@ -29,6 +30,8 @@ export interface Prospect {
 export interface Waiter extends Prospect {
   readonly robot: MemberIndex;
   readonly urgency: Urgency;
+  /** It waits because of a deadline. */
+  readonly isDue?: boolean;
 }
 
 export interface PadOutlook {
@@ -65,4 +68,9 @@ export function works({ health }: PadOutlook): boolean {
 
 export function isUsable(pad: PadOutlook): boolean {
   return works(pad) && !pad.backOff;
+}
+
+/** A robot that is about to run empty waits for the pad. */
+export function urgentWaits({ queue }: PadOutlook): boolean {
+  return queue.some(({ urgency }) => urgency === MAX_URGENCY);
 }

@@ -19,10 +19,12 @@ import type { BodyReport } from '../body.ts';
 import { type ChargingSettings, SETTLE_MS } from '../charging/levels.ts';
 import { MembershipAlarm } from '../member/membership-alarm.ts';
 import type { Step } from '../member/step.ts';
+import { Claims } from '../queue/claims.ts';
 import { HintSender } from '../queue/hints.ts';
 import { Lookout } from '../queue/lookout.ts';
 import { OverheardQueues } from '../queue/overheard-queues.ts';
 import { WaitStatus } from '../queue/wait-status.ts';
+import { RequestBook } from '../requests/request-book.ts';
 import { Announcer } from './announcer.ts';
 import { BatteryMemory } from './battery-memory.ts';
 import { Bystanders } from './bystanders.ts';
@@ -41,6 +43,7 @@ import { Overhearing } from './overhearing.ts';
 import { Parking } from './parking.ts';
 import { Perception } from './perception.ts';
 import { ProtocolPort } from './protocol-port.ts';
+import { Pursuit } from './pursuit.ts';
 import { RobotMotion } from './robot-motion.ts';
 import { RobotStateMachine } from './robot-state-machine.ts';
 import { Sensors } from './sensors.ts';
@@ -65,6 +68,7 @@ export interface Assembly extends Knowledge, MovingParts, AnnouncingParts {
   readonly overhearing: Overhearing;
   readonly announcer: Announcer;
   readonly machine: RobotStateMachine;
+  readonly pursuit: Pursuit;
 }
 
 export function assembleRobot(step: Step, start: Start): Assembly {
@@ -78,7 +82,7 @@ export function assembleRobot(step: Step, start: Start): Assembly {
   const stranding = new Stranding({ ...parts, graceMs });
   const inquiry = new Inquiry({ ...parts, perception });
   const machine = new RobotStateMachine({ ...parts, port, stranding, inquiry, announcer, graceMs });
-  return { ...parts, perception, overhearing, announcer, machine };
+  return { ...parts, perception, overhearing, announcer, machine, pursuit: new Pursuit(parts) };
 }
 
 interface Basics {
@@ -90,7 +94,9 @@ interface Basics {
   readonly config: MemberConfig;
   readonly member: Member;
   readonly queues: OverheardQueues;
+  readonly claims: Claims;
   readonly keptCharge: KeptCharge | null;
+  readonly book: RequestBook;
   readonly hold: Hold;
   readonly current: CurrentState;
   readonly record: TurnRecord;
@@ -102,7 +108,7 @@ interface Basics {
 
 /** The sensors, the protocol, and the records that depend only on these. */
 function basicsOf(step: Step, { config, durable, seed, charging, report, learned }: Start): Basics {
-  const { parked = false, charge } = notesOf(durable);
+  const { parked = false, charge, requests } = notesOf(durable);
   const { settleMs = SETTLE_MS } = charging;
   const parking = new Parking(parked);
   const demand = new DemandRecord();
@@ -117,6 +123,7 @@ function basicsOf(step: Step, { config, durable, seed, charging, report, learned
   };
   const member = new Member(liveConfig, durable, seed);
   const queues = new OverheardQueues(member, config);
+  const claims = new Claims(member, settleMs);
   const keptCharge = charge && config.roster.pads[charge.pad] ? charge : null;
   return {
     step,
@@ -127,13 +134,15 @@ function basicsOf(step: Step, { config, durable, seed, charging, report, learned
     config: liveConfig,
     member,
     queues,
+    claims,
     keptCharge,
+    book: new RequestBook(step, requests),
     hold: new Hold(notesOf(durable)),
     current: new CurrentState(step, sensors),
     record: new TurnRecord(estimator, demand),
     cable: new Cable(estimator, charging, learned?.detectsCable ?? false),
     occupancy: new Occupancy(member, keptCharge?.pad ?? null),
-    lookout: new Lookout(member, queues, settleMs),
+    lookout: new Lookout(member, queues, settleMs, claims),
     alarms: new ActiveAlarms(config, (output) => step.emit(output)),
   };
 }

@@ -4,28 +4,21 @@ import type { ActiveAlarms } from '../active-alarms.ts';
 import { describeMember, type MemberStatus, statusFields } from '../member/describe.ts';
 import type { View } from '../member/step.ts';
 import type { WaitStatus } from '../queue/wait-status.ts';
+import type { RequestBook } from '../requests/request-book.ts';
+import { type AvailabilityParts, availabilityOf } from './availability.ts';
 import type { BatteryMemory } from './battery-memory.ts';
 import type { ChargeSession } from './charge-session.ts';
-import type { StateView } from './current-state.ts';
-import type { Hold } from './hold.ts';
-import type { LiveSituation } from './live-situation.ts';
-import type { Parking } from './parking.ts';
 import type { RobotMotion } from './robot-motion.ts';
-import type { TurnRecord } from './turn-record.ts';
 
-interface Parts {
+type Parts = AvailabilityParts & {
   readonly member: Member;
-  readonly current: StateView;
-  readonly situation: View<LiveSituation, 'report' | 'battery' | 'levels' | 'outlookOf'>;
-  readonly hold: View<Hold, 'isOn' | 'isDisabled'>;
-  readonly parking: View<Parking, 'by'>;
-  readonly record: View<TurnRecord, 'isOnStandby'>;
+  readonly book: View<RequestBook, 'describe'>;
   readonly session: View<ChargeSession, 'waitsFor' | 'plan'>;
   readonly memory: View<BatteryMemory, 'saved'>;
   readonly motion: View<RobotMotion, 'lastCommand'>;
   readonly waitStatus: View<WaitStatus, 'current'>;
   readonly alarms: View<ActiveAlarms, 'describe'>;
-}
+};
 
 export function describeRobot(parts: Parts, nowMs: number): MemberStatus {
   const { member, current, situation, hold, parking, record, motion, alarms } = parts;
@@ -33,6 +26,7 @@ export function describeRobot(parts: Parts, nowMs: number): MemberStatus {
   const { batteryPercent: battery, place, charging } = situation.report;
   const { waitsFor } = parts.session;
   const wait = parts.waitStatus.current;
+  const requests = parts.book.describe(nowMs);
   return statusFields({
     phase,
     battery,
@@ -41,6 +35,8 @@ export function describeRobot(parts: Parts, nowMs: number): MemberStatus {
     ...alarms.describe(situation.report),
     held: hold.isOn,
     ...(hold.isDisabled && { disabled: true }),
+    ...availabilityOf(parts, nowMs),
+    ...(requests.length > 0 && { requests }),
     ...describeBattery(parts, nowMs),
     ...(request && restReason && { restReason }),
     ...(parking.by && { parkedBy: parking.by }),

@@ -2,6 +2,7 @@
 import type { LeaveReason, Member, PadIndex } from '../../protocol/index.ts';
 import { SAME_LEVEL } from '../battery/gauge.ts';
 import type { BodyReport } from '../body.ts';
+import type { Obstacle } from '../charging/requests.ts';
 import { mayClaim } from '../decisions/pad.ts';
 import { isFull, type Situation } from '../decisions/situation.ts';
 import type { View } from '../member/step.ts';
@@ -47,6 +48,17 @@ export function mustKeepOff({ current, situation, sensors, cable, doubt, hold }:
   if (doubt.isOpen) return true;
   if (cable.isAttached || sensors.filtered.alarmCode === 'charging-off-dock') return true;
   return (hold.isOn && situation.demand.command !== 'standing') || current.stopping !== null;
+}
+
+export function obstacleOf({ current, sensors, cable, doubt, hold }: Facts): Obstacle | null {
+  const { isStarting, isStranded, alarmCode } = sensors.filtered;
+  if (hold.isDisabled) return 'disabled';
+  if (current.stopping !== null) return 'stopping';
+  if (current.phase === 'fault') return isStarting ? 'starting' : 'fault';
+  if (doubt.isOpen || cable.isAttached || alarmCode === 'charging-off-dock') return 'cable';
+  if (sensors.hasNoLevel) return 'battery-unknown';
+  if (isStranded) return 'stranded';
+  return hold.isOn ? 'held' : null;
 }
 
 export function mayRequest(facts: Facts): boolean {
@@ -156,7 +168,8 @@ export function othersWait({ member, situation }: Facts): boolean {
 
 /** Neither the robot nor its pad is needed. */
 export function mayStandBy({ situation, member, hold }: Facts, pad: PadIndex): boolean {
-  if (situation.report.activity !== 'idle' || (hold.isOn && !situation.isParked)) return false;
+  const rests = situation.report.activity === 'idle' || situation.demand.deadline !== undefined;
+  if (!rests || (hold.isOn && !situation.isParked)) return false;
   const isOpen = member.pads[pad]!.service === 'open' && !member.isTurnedAway(pad);
   return isOpen && !member.isAwaited(pad);
 }

@@ -1,6 +1,7 @@
 /** Notes what the frames of all members, including its own, tell a robot about the queues. */
 import type { MemberInput, Message, MessageKind } from '../../protocol/index.ts';
 import type { View } from '../member/step.ts';
+import type { Claims } from '../queue/claims.ts';
 import type { Lookout } from '../queue/lookout.ts';
 import type { PadOutlook } from '../queue/outlook.ts';
 import type { OverheardQueues } from '../queue/overheard-queues.ts';
@@ -15,6 +16,7 @@ interface Parts {
   readonly situation: View<LiveSituation, 'report' | 'refresh' | 'noteNews'>;
   readonly queues: Pick<OverheardQueues, 'heard' | 'sent' | 'hasChanged'>;
   readonly lookout: Pick<Lookout, 'noteEnter' | 'noteForecast'>;
+  readonly claims: Pick<Claims, 'hear'>;
   readonly waitStatus: Pick<WaitStatus, 'observe'>;
   readonly bystanders: Pick<Bystanders, 'hear'>;
 }
@@ -46,6 +48,7 @@ export class Overhearing {
     if (kind === 'token') this.noteToken(nowMs);
     if (kind === 'enter') lookout.noteEnter(from, message);
     if (bystanders.hear(from, message, nowMs)) situation.noteNews();
+    if (kind === 'deadline' && this.parts.claims.hear(from, message, nowMs)) situation.refresh();
     if (kind !== 'forecast') return;
     const isRepaired = lookout.noteForecast(from, message, nowMs);
     // The occupant and the next robot act on each other's forecasts. The others can wait for a report.

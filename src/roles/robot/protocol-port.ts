@@ -2,6 +2,7 @@
 import {
   type Member,
   type MemberInput,
+  type Notes,
   notesOf,
   type Output,
   type PadIndex,
@@ -9,6 +10,7 @@ import {
 import type { MembershipAlarm } from '../member/membership-alarm.ts';
 import { removalReply } from '../member/removal-order.ts';
 import type { Step, View } from '../member/step.ts';
+import type { RequestBook } from '../requests/request-book.ts';
 import type { DockDoubt } from './dock-doubt.ts';
 import type { DockingAlarms } from './docking-alarms.ts';
 import type { Hold } from './hold.ts';
@@ -21,8 +23,6 @@ export type Notice =
   | Extract<Output, { do: 'named' | 'entered' | 'must-leave' | 'exited' | 'moved' }>
   | { readonly do: 'renewed'; readonly pad: PadIndex };
 
-const FLAGS = ['held', 'disabled', 'movedOnHold', 'parked', 'mayBeDocked'] as const;
-
 interface Parts {
   readonly step: Step;
   readonly member: Member;
@@ -33,6 +33,7 @@ interface Parts {
   readonly parking: View<Parking, 'by'>;
   readonly doubt: View<DockDoubt, 'isOpen'>;
   readonly dockingAlarms: View<DockingAlarms, 'crashes'>;
+  readonly book: View<RequestBook, 'stored'>;
 }
 
 export class ProtocolPort {
@@ -72,23 +73,23 @@ export class ProtocolPort {
     }
   }
 
-  /** The inputs that bring the state file up to date. */
-  get unsavedNotes(): MemberInput[] {
-    const { member, hold, parking, doubt, dockingAlarms } = this.parts;
+  /** The input that brings the state file up to date, if it is not. */
+  get unsavedNotes(): MemberInput | null {
+    const { member, hold, parking, doubt, dockingAlarms, book } = this.parts;
     const saved = notesOf(member.facts.durable);
-    const flags = {
-      held: hold.lasts,
-      disabled: hold.isDisabled,
-      movedOnHold: hold.movedOnHold,
-      parked: parking.by === 'operator',
-      mayBeDocked: doubt.isOpen,
+    const change: Notes = {
+      held: hold.lasts || undefined,
+      disabled: hold.isDisabled || undefined,
+      movedOnHold: hold.movedOnHold || undefined,
+      parked: parking.by === 'operator' || undefined,
+      mayBeDocked: doubt.isOpen || undefined,
+      dockCrashes: dockingAlarms.crashes || undefined,
+      requests: book.stored,
     };
-    const inputs: MemberInput[] = [];
-    for (const name of FLAGS)
-      if (flags[name] !== !!saved[name]) inputs.push({ type: 'note', name, isOn: flags[name] });
-    const count = dockingAlarms.crashes;
-    if (count !== (saved.dockCrashes ?? 0)) inputs.push({ type: 'dock-crashes', count });
-    return inputs;
+    for (const name in change)
+      if (change[name as keyof Notes] !== saved[name as keyof Notes])
+        return { type: 'notes', change };
+    return null;
   }
 
   /** Heartbeats and renewals are nearly all outputs, and call for no decision. */

@@ -1,6 +1,7 @@
 /** What an operator's commands do to a robot. */
 import type { PadIndex } from '../../protocol/index.ts';
 import type { BodyReport } from '../body.ts';
+import type { ChargeOrder } from '../charging/requests.ts';
 import { needOf } from '../decisions/request.ts';
 import { isFull } from '../decisions/situation.ts';
 import type { OrderedRobot } from '../member/orders.ts';
@@ -12,6 +13,7 @@ import type { DockDoubt } from './dock-doubt.ts';
 import type { Hold } from './hold.ts';
 import type { SituationView } from './live-situation.ts';
 import type { Parking } from './parking.ts';
+import type { Pursuit } from './pursuit.ts';
 import type { RobotMotion } from './robot-motion.ts';
 import { isAtPad } from './robot-state.ts';
 import type { RobotStateMachine } from './robot-state-machine.ts';
@@ -27,6 +29,7 @@ interface Parts {
   readonly parking: Pick<Parking, 'command' | 'endWindow'>;
   readonly cable: View<Cable, 'isAttached' | 'dismiss'>;
   readonly doubt: View<DockDoubt, 'isOpen' | 'undock' | 'forgetAnswer'>;
+  readonly pursuit: Pick<Pursuit, 'accept' | 'whyNotAccept' | 'cancel'>;
   readonly motion: Pick<RobotMotion, 'acknowledgeFault'>;
 }
 
@@ -38,7 +41,8 @@ function whyNotRelease({ isStranded, place, alarm, reachablePad }: BodyReport): 
 
 export function commandsOf(parts: Parts): OrderedRobot['commands'] {
   return {
-    charge: () => charge(parts),
+    charge: (order) => charge(parts, order),
+    unpark: () => unpark(parts),
     cancel: () => cancel(parts),
     release: () => release(parts),
     hold: (lasts) => putOnHold(parts, lasts),
@@ -52,26 +56,38 @@ export function commandsOf(parts: Parts): OrderedRobot['commands'] {
 /** The reason for a refusal, or null if the robot obeys. */
 type Refusal = string | null;
 
-function whyNotCharge({ current, situation, sensors }: Parts): Refusal {
+function whyNotCharge({ current, situation, sensors }: Parts, order?: ChargeOrder): Refusal {
   const { fault, alarm } = situation.report;
   if (current.stopping !== null) return 'the robot is stopping';
+  // There is time to remove an obstacle before a deadline.
+  if (order?.inMs) return null;
   if (current.phase === 'fault') return `the robot has a fault: ${fault}`;
   if (sensors.hasNoLevel)
     return `the robot cannot charge without a battery level: ${alarm ?? 'its gauge is silent'}`;
-  return isFull(situation) ? 'the battery is full' : null;
+  return !order?.to && isFull(situation) ? 'the battery is full' : null;
 }
 
-function charge(parts: Parts): Refusal {
-  const refusal = whyNotCharge(parts);
+function charge(parts: Parts, order: ChargeOrder | undefined): Refusal {
+  const { current, demand, pursuit } = parts;
+  const refusal = (order && pursuit.whyNotAccept(order)) ?? whyNotCharge(parts, order);
   if (refusal !== null) return refusal;
-  const { current, demand } = parts;
+  if (order && !pursuit.accept(order)) return null;
   const isUnderWay = isAtPad(current.state) || current.request !== null;
   if (isUnderWay && demand.isTopUp) demand.update({ reason: 'command' });
   demand.update({ command: isAtPad(current.state) ? 'this-turn' : 'standing' });
   return null;
 }
 
+/** Without its deadline, a robot withdraws or leaves by itself. */
 function cancel(parts: Parts): Refusal {
+  const hadDeadline = parts.pursuit.cancel('deadlines');
+  if (hadDeadline && parts.demand.current.command === null) return null;
+  const refusal = endCommand(parts);
+  if (refusal === null || hadDeadline) parts.pursuit.cancel('immediate');
+  return hadDeadline ? null : refusal;
+}
+
+function endCommand(parts: Parts): Refusal {
   const { current, machine, demand } = parts;
   const { request } = current;
   const { reason, isUnfinished } = demand.current;
@@ -123,6 +139,14 @@ function putOnHold({ current, demand, hold }: Parts, lasts: boolean): undefined 
   hold.begin(lasts);
   const command = isAtPad(current.state) && demand.current.command ? 'this-turn' : null;
   demand.update({ command, isUnfinished: false });
+}
+
+function unpark({ current, hold, parking }: Parts): Refusal {
+  if (hold.isOn || current.phase === 'fault')
+    return 'the robot is on hold or has a fault; use roost resume';
+  parking.endWindow();
+  parking.command(false);
+  return null;
 }
 
 function resume({ current, hold, parking, doubt, motion }: Parts): undefined {

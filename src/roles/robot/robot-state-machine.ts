@@ -122,7 +122,7 @@ export class RobotStateMachine {
   }
 
   saveNotes(): void {
-    this.submitAll(this.parts.port.unsavedNotes);
+    this.submit(this.parts.port.unsavedNotes);
   }
 
   reserveRoute(): void {

@@ -43,7 +43,7 @@ export class TurnRecord {
   }
 
   /** The visit has reached its target, or the battery takes no more. */
-  private get isComplete(): boolean {
+  get isComplete(): boolean {
     return this.verdict === 'full' || this.verdict === 'limit' || this.verdict === 'refused';
   }
 

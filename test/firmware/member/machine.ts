@@ -31,6 +31,8 @@ const MAX_SYNC_MS = 10;
 export class Machine {
   /** The content of each file by its path. */
   readonly files = new Map<string, Buffer>();
+  /** How far the wall clock is ahead. */
+  wallErrorMs = 0;
   private readonly id: string;
   private readonly world: World;
   private readonly random: RandomStream;
@@ -50,7 +52,7 @@ export class Machine {
     const timers = this.timers();
     return {
       clock: { nowMs: () => schedule.nowMs, monoMs: () => schedule.nowMs },
-      wallMs: () => START_WALL_MS + Math.floor(schedule.nowMs),
+      wallMs: () => START_WALL_MS + this.wallErrorMs + Math.floor(schedule.nowMs),
       timers,
       random: this.random,
       disk: this.disk(timers),

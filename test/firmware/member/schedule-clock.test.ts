@@ -3,14 +3,15 @@
 import { expect, test, vi } from 'vitest';
 import { followSchedule } from '../../../firmware/member/schedule-clock.ts';
 import type { Timers } from '../../../firmware/platform/timer.ts';
-import type { ScheduleWindow } from '../../../src/roles/charging/schedule.ts';
+import type { ScheduleEntry, ScheduleWindow } from '../../../src/roles/charging/schedule.ts';
+import type { Calendar } from '../../../src/roles/index.ts';
 
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
 const EARLY: ScheduleWindow = { from: '04:00', to: '06:00', chargeTo: 100 };
 
 /** A board whose wall clock starts at `start`. `changes` has the UTC time and the new `chargeTo`. */
-function board(start: string, schedule: ScheduleWindow[], timeZone?: string, syncsInMs = 0) {
+function board(start: string, schedule: ScheduleEntry[], timeZone?: string, syncsInMs = 0) {
   let wallMs = Date.parse(start);
   let pending: { callback: () => void; inMs: number } | null = null;
   const timers: Timers = {
@@ -23,12 +24,14 @@ function board(start: string, schedule: ScheduleWindow[], timeZone?: string, syn
   };
   const changes: string[] = [];
   const warnings: string[] = [];
+  const calendars: Calendar[] = [];
   const stop = followSchedule(
     { schedule, timeZone },
     {
       ...{ wallMs: () => wallMs, timers },
       awaitsTimeServer: () => wallMs < Date.parse(start) + syncsInMs && syncsInMs > 0,
       log: { info() {}, warn: (text) => void warnings.push(text) },
+      onCalendar: (calendar) => calendars.push(calendar),
       onLevels: (levels) =>
         changes.push(`${new Date(wallMs).toISOString().slice(5, 19)} ${levels?.chargeTo ?? 'off'}`),
     },
@@ -46,7 +49,7 @@ function board(start: string, schedule: ScheduleWindow[], timeZone?: string, syn
   const jumpTo = (time: string): void => {
     wallMs = Date.parse(time);
   };
-  return { changes, warnings, pass, jumpTo, stop, hasTimer: () => pending !== null };
+  return { changes, warnings, calendars, pass, jumpTo, stop, hasTimer: () => pending !== null };
 }
 
 test('a window starts and ends on the minute, in its time zone and on its days', () => {
@@ -120,9 +123,9 @@ test("a time zone that this Node.js does not know is replaced by the board's, wi
   expect([changes.length, warnings]).toEqual([1, [expect.stringContaining('Mars/Olympus')]]);
 });
 
-test('there is no timer without a schedule, or after stopping', () => {
+test('a board without a schedule only reads its clock, and no timer outlasts stopping', () => {
   expect(board('1970-01-01T00:00:00Z', [])).toMatchObject({ changes: [], warnings: [] });
-  expect(board('2030-01-07T12:00:00Z', []).hasTimer()).toBe(false);
+  expect(board('1970-01-01T00:00:09Z', []).calendars).toEqual([{ wallMs: 9000 }]);
   const { stop, hasTimer } = board('2030-01-07T12:00:00Z', [EARLY]);
   expect(hasTimer()).toBe(true);
   stop();
@@ -137,4 +140,49 @@ test.each([
   pass(2 * HOUR_MS);
   expect(warnings).toEqual(Array(count).fill(expect.stringContaining('not synchronized')));
   expect(changes).toEqual(['03-02T04:00:00 100']);
+});
+
+const iso = (ms: number | undefined) => ms && new Date(ms).toISOString().slice(5, 16);
+
+test.each([
+  ['in India', '2030-01-06T18:00:07Z', '07:00', 'Asia/Kolkata', ['01-07T01:30', '01-08T01:30']],
+  ['in spring', '2030-03-30T05:00:00Z', '07:00', 'Europe/Berlin', ['03-30T06:00', '03-31T05:00']],
+  [
+    'in a skipped hour',
+    '2030-03-30T23:00:00Z',
+    '02:30',
+    'Europe/Berlin',
+    ['03-31T00:30', '04-01T00:30'],
+  ],
+  [
+    'in a repeated hour',
+    '2030-10-26T23:00:00Z',
+    '02:30',
+    'Europe/Berlin',
+    ['10-27T00:30', '10-28T01:30'],
+  ],
+])('a daily deadline %s falls once on each day', (_what, start, by, zone, expected) => {
+  const { calendars, pass } = board(start, [{ by, chargeTo: 100 }], zone);
+  pass(10 * HOUR_MS);
+  const deadlines = new Map(calendars.map(({ deadline }) => [deadline!.name, deadline!.untilMs]));
+  expect([...deadlines.values()].map(iso)).toEqual(expected);
+});
+
+test('a deadline keeps to its days, and waits for a clock that is not set', () => {
+  const entry = { by: '07:00', days: ['wed'], chargeTo: 80 } as const;
+  const { calendars, pass, jumpTo } = board('1970-01-01T00:00:09Z', [entry], 'UTC');
+  expect(calendars).toEqual([{ wallMs: 9000 }]);
+  jumpTo('2030-01-07T12:00:00Z');
+  pass(MINUTE_MS);
+  const untilMs = Date.parse('2030-01-09T07:00Z');
+  expect(calendars.at(-1)!.deadline).toEqual({ name: '2030-01-09 07:00', untilMs, to: 80 });
+});
+
+test('the calendar says when consecutive windows stop parking the robot', () => {
+  const night = [
+    { from: '22:00', to: '02:00', park: true },
+    { from: '02:00', to: '06:00', park: true },
+  ];
+  const { calendars } = board('2030-01-07T23:10:30Z', night, 'UTC');
+  expect(iso(calendars[0]!.parkedUntilMs)).toBe('01-08T06:00');
 });

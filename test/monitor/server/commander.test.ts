@@ -20,7 +20,13 @@ describe('a command', () => {
     expect(sent!.retain).toBe(false);
     expect(commandsOf(stage)[0]!.outcome).toBe('sent');
     stage.hear('robots/r1/cmd/charge/reply', { status: 'ok', transaction: 't1' });
-    expect(await answer).toEqual({ schemaVersion: 1, ok: true, error: null, outcome: 'ok' });
+    expect(await answer).toEqual({
+      schemaVersion: 1,
+      ok: true,
+      error: null,
+      outcome: 'ok',
+      transaction: 't1',
+    });
     expect(commandsOf(stage)).toEqual([
       { ...CHARGE, atMs: START_MS, by: 'alice', outcome: 'ok', error: null },
     ]);

@@ -115,3 +115,14 @@ test.each([{ held: true }, { phase: 'fault' }])(
     expect(resume).toMatchObject({ ids: ['r2', 'r3'], does: expect.stringContaining('r1') });
   },
 );
+
+test('a robot is available as it reports, until it goes offline', () => {
+  const stage = stageWith({ ...LED, phase: 'working', available: true, availableForSeconds: 600 });
+  const { r1, r2 } = stage.view.robots;
+  expect(r1).toMatchObject({ available: true, availabilityEndsAtMs: r1!.heardAtMs! + 600_000 });
+  expect(r2).not.toHaveProperty('available');
+  expect(stage.offline('r1').view.robots.r1).toMatchObject({
+    available: false,
+    unavailableReason: 'offline',
+  });
+});

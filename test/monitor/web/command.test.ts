@@ -31,6 +31,55 @@ async function command(body: unknown, headers: Record<string, string> = {}, port
 
 const CHARGE = { verb: 'charge', member: 'r1', reason: null };
 
+describe('a token for charging', () => {
+  const SOFTWARE = 'software-has-this-token';
+  const headers = { authorization: `Bearer ${SOFTWARE}` };
+  const tokens = parseTokens(`software ${SOFTWARE} charging\n`, 'tokens');
+
+  it('reads, and sends only charge, cancel, park and unpark, to robots', async ({
+    onTestFinished,
+  }) => {
+    const verbs =
+      'charge cancel park unpark release hold disable enable resume drain lead relearn looked';
+    for (const member of ['r1', 'p1']) {
+      // Each server has its own rate limit.
+      const own = await startTestWeb(monitor, {
+        tokens,
+        mayBeProxied: true,
+        output: async () => '',
+      });
+      onTestFinished(() => own.close());
+      for (const verb of verbs.split(' '))
+        await command({ verb, member, reason: 'because' }, headers, own.port);
+      const statusOf = async (path: string) => (await ask(own.port, path, { headers })).status;
+      expect([await statusOf('/api/state'), await statusOf('/api/output?member=r1')]).toEqual([
+        200, 403,
+      ]);
+    }
+    expect(monitor.asked.map(({ request }) => `${request.verb} ${request.member}`)).toEqual([
+      'charge r1',
+      'cancel r1',
+      'park r1',
+      'unpark r1',
+    ]);
+  });
+});
+
+describe('a charge', () => {
+  it('passes its level on, and its deadline as a duration', async () => {
+    await command({ ...CHARGE, to: 100, until: '90min' });
+    expect(monitor.asked[0]!.request).toEqual({ ...CHARGE, to: '100', until: '5400000ms' });
+    for (const wrong of [
+      { member: 'p1', to: 80 },
+      { to: [80] },
+      { to: 0.8 },
+      { until: '-1h' },
+      { until: {} },
+    ])
+      expect((await command({ ...CHARGE, ...wrong })).status).toBe(400);
+  });
+});
+
 describe('a command', () => {
   it("is passed to the monitor with the name of the token's owner", async () => {
     expect(await command(CHARGE)).toEqual({

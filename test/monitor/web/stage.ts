@@ -3,6 +3,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { request as httpRequest } from 'node:http';
 import { join } from 'node:path';
+import { chargePayloadOf } from '../../../firmware/telemetry/charge-order.ts';
 import type { Queries } from '../../../monitor/history/queries.ts';
 import type { CommandRequest } from '../../../monitor/view/wire.ts';
 import type { CommandResult, WebMonitor } from '../../../monitor/web/monitor-port.ts';
@@ -78,6 +79,7 @@ export function startTestWeb(monitor: WebMonitor, options: Partial<WebOptions> =
   return startWeb({
     ...{ monitor, files: null, host: '127.0.0.1', port: 0, names: [], tokens: null, metrics: null },
     ...{ tokenHelp: 'Ask Alice.', mayBeProxied: false, tls: null, replyWithinMs: 5000 },
+    readCharge: (given) => chargePayloadOf(given, { wallMs: Date.now() }),
     onFault: (error) => {
       throw error;
     },

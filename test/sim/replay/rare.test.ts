@@ -58,6 +58,9 @@ const INPUTS: { [Input in RecordedInput as Input['type']]: readonly Input[] } = 
   'pad-body': [{ type: 'pad-body', report: { contact: true, fault: 'hot', alarm: null } }],
   levels: [{ type: 'levels', levels: { requestBelow: 70 } }],
   charging: [{ type: 'charging', charging: { requestBelow: 70, chargeTo: 95, criticalBelow: 5 } }],
+  calendar: [
+    { type: 'calendar', calendar: { wallMs: 5, deadline: { name: 'x', untilMs: 9, to: 90 } } },
+  ],
   'new-program': [{ type: 'new-program' }],
   call: [{ type: 'call' }],
   rest: [{ type: 'rest' }],

@@ -205,6 +205,14 @@ describe('descriptions', () => {
     recall: { kind: 'recall', pad: 0, id: 7 },
     whereabouts: { kind: 'whereabouts', id: 7, answer: 'contacts' },
     resting: { kind: 'resting', isResting: true },
+    deadline: {
+      kind: 'deadline',
+      stage: 'due',
+      inMs: 7_200_000,
+      needsMs: 60_000,
+      rankMs: 7_000_000,
+      pads: [0],
+    },
     forecast: { kind: 'forecast', charging: true, lastsMs: 7_200_000, needsMs: 60_000 },
     docking: {
       kind: 'docking',

@@ -222,6 +222,13 @@ export const MESSAGES: { readonly [K in MessageKind]: fc.Arbitrary<Of<K>> } = {
   forecast: of('forecast', { charging: fc.boolean(), lastsMs: uint(), needsMs: uint() }),
   docking: of('docking', { pad, robot, boot: uint(0xffff), fence, hasLeft: fc.boolean() }),
   present: of('present', { pads: somePads }),
+  deadline: of('deadline', {
+    stage: fc.constantFrom('planned', 'due', 'docked'),
+    inMs: uint(),
+    needsMs: uint(),
+    rankMs: uint(),
+    pads: somePads,
+  }),
   waiting: of('waiting', { pads: somePads }),
 };
 

@@ -117,6 +117,14 @@ const EXAMPLES: { readonly [K in MessageKind]: Extract<Message, { kind: K }> } =
   recall: { kind: 'recall', pad: 0, id: 7 },
   whereabouts: { kind: 'whereabouts', id: 7, answer: 'contacts' },
   resting: { kind: 'resting', isResting: true },
+  deadline: {
+    kind: 'deadline',
+    stage: 'due',
+    inMs: 7_200_000,
+    needsMs: 60_000,
+    rankMs: 7_000_000,
+    pads: [0],
+  },
   forecast: { kind: 'forecast', charging: true, lastsMs: 7_200_000, needsMs: 60_000 },
   docking: {
     kind: 'docking',
@@ -163,6 +171,7 @@ const LIMITS: { readonly [K in MessageKind]: readonly (number | null)[] } = {
   mandate: [U],
   recall: [U],
   whereabouts: [U, 3],
+  deadline: [2, U, U, U, null],
   forecast: [1, 2 ** 32 - 1, 2 ** 32 - 1],
 };
 

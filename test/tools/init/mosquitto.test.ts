@@ -21,7 +21,7 @@ test('a new swarm gets a broker, and passes check', async () => {
   expect(stderr).toMatchInlineSnapshot(`
     "roost: wrote swarm.yaml, swarm.schema.json, swarm.key, .gitignore
     roost: broker: wrote broker/mosquitto.conf, broker/README.txt, broker/roost.passwd, broker/roost.acl
-    roost: new users: r1, r2, p1, monitor, viewer, homeassistant, fleet, administrator
+    roost: new users: r1, r2, p1, monitor, viewer, homeassistant, software, fleet, administrator
     "
   `);
   expect(stdout).toContain('  mosquitto -c broker/mosquitto.conf\n');

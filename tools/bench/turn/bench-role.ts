@@ -15,6 +15,7 @@ import {
   type MemberInput,
   type Message,
   NOT_BLOCKING,
+  type Notes,
   notesOf,
   type Output,
   type PadIndex,
@@ -266,19 +267,18 @@ export class BenchRole implements Role {
   /** A hold or parking is stored, and applies when the robot's own member starts again. */
   private execute(command: CommandInput): void {
     const submit = (input: MemberInput): undefined => void this.submit(input);
+    const save = (change: Notes): undefined => submit({ type: 'notes', change });
     const refuse = (): string => ON_THE_BENCH;
     const commands = {
       charge: refuse,
       cancel: refuse,
       release: refuse,
       disable: refuse,
-      hold: (lasts: boolean) =>
-        lasts ? submit({ type: 'note', name: 'held', isOn: true }) : undefined,
-      park: () => submit({ type: 'note', name: 'parked', isOn: true }),
-      resume(): undefined {
-        for (const name of ['held', 'disabled', 'movedOnHold', 'parked'] as const)
-          submit({ type: 'note', name, isOn: false });
-      },
+      unpark: refuse,
+      hold: (lasts: boolean) => (lasts ? save({ held: true }) : undefined),
+      park: () => save({ parked: true }),
+      resume: () =>
+        save({ held: undefined, disabled: undefined, movedOnHold: undefined, parked: undefined }),
     };
     const robot = { member: this.member, submit, commands, relearn: () => undefined };
     const error = command.verb === 'relearn' ? refuse() : executeRobotCommand(robot, command);
@@ -334,6 +334,8 @@ const ROLE_INPUTS = [
   'body',
   'pad-body',
   'levels',
+  'calendar',
+  'all-saved',
   'charging',
   'new-program',
   'command',

@@ -24,7 +24,7 @@ import {
 } from '../../../../src/wire/report.ts';
 import { packCounts, packEvent, packState } from '../../../../src/wire/report-fields.ts';
 import { MAX_PARTS, type Report } from '../../../../src/wire/service-frames.ts';
-import { UNTRACKED_FIELDS } from '../../state-changes.ts';
+import { UNTRACKED_FIELDS, withoutCountdowns } from '../../state-changes.ts';
 import { EventQueue } from './event-queue.ts';
 import { type Headline, headlineOf, newsOf, type ReportPriority } from './state-news.ts';
 import type { ReportTimes } from './times.ts';
@@ -169,7 +169,8 @@ export class ReportSource {
     const state = withoutOrdinaryReasons(describe());
     const encode = (fields: Unchecked<MemberStatus>) =>
       this.encode('state', [packState(roster, self, fields)]);
-    const bytes = encode({ ...withoutCountdown(state), ...UNTRACKED_FIELDS });
+    const requests = withoutCountdowns(state.requests);
+    const bytes = encode({ ...withoutCountdown(state), ...UNTRACKED_FIELDS, requests });
     const isDue = priority !== 'routine' || nowMs >= this.shownAtMs + times.stateEveryMs;
     if (bytes && !isDue && this.shown && equalBytes(bytes, this.shown)) return;
     this.shown = bytes;

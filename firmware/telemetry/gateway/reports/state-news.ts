@@ -15,7 +15,8 @@ export interface Headline {
 export function headlineOf(id: string, state: MemberStatus): Headline {
   const { phase, place, held, disabled, parkedBy, standby } = state;
   const { leader, fault, alarms = [], pads } = state;
-  const activity = [phase, place, held, disabled, parkedBy, standby];
+  const requests = state.requests?.map(({ transaction, status }) => [transaction, status]);
+  const activity = [phase, place, held, disabled, parkedBy, standby, state.available, requests];
   const isInCharge = (pad: string): boolean => pad === id || leader === id;
   const services = pads.map(({ pad, service }) => isInCharge(pad) && service);
   return {

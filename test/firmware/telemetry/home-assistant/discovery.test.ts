@@ -84,7 +84,7 @@ describe('the discovery message', () => {
 
   test('keeps its entity keys, which are stored in databases', () => {
     expect(Object.keys(robot.payload.components).join(' ')).toBe(
-      'battery charging phase queue_place held parked disabled charge release hold park resume disable enable problem alarm alarm_code leader epoch',
+      'battery charging phase queue_place available unavailable_reason available_in charge_time_left held parked disabled charge release hold park resume disable enable problem alarm alarm_code leader epoch',
     );
     expect(Object.keys(pad.payload.components).join(' ')).toBe(
       'occupied robot queue_length phase power problem alarm alarm_code leader epoch',

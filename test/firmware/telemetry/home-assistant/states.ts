@@ -50,6 +50,12 @@ const PAD = {
   frames: { sent: {}, heard: {}, dropped: {} },
 };
 
+const NO_AVAILABILITY = {
+  available: 'None',
+  unavailable_reason: 'None',
+  available_in: 'None',
+  charge_time_left: 'None',
+};
 const CALM = { problem: 'OFF', alarm: 'none', alarm_code: 'none', leader: 'r2', epoch: '2' };
 
 export const CASES: readonly Case[] = [
@@ -58,6 +64,7 @@ export const CASES: readonly Case[] = [
     kind: 'robots',
     state: ROBOT,
     shown: {
+      ...NO_AVAILABILITY,
       battery: '54',
       charging: 'ON',
       phase: 'charging',
@@ -79,6 +86,7 @@ export const CASES: readonly Case[] = [
     kind: 'robots' as const,
     state: { ...ROBOT, ...fields },
     shown: {
+      ...NO_AVAILABILITY,
       battery: '54',
       charging,
       phase: 'charging',
@@ -100,10 +108,18 @@ export const CASES: readonly Case[] = [
       held: true,
       disabled: true,
       parkedBy: 'schedule',
+      available: false,
+      unavailableReason: 'disabled',
+      availableInSeconds: 900,
+      chargeSecondsLeft: 600,
       alarm: 'low battery',
       alarmCode: 'battery-critical',
     },
     shown: {
+      available: 'OFF',
+      unavailable_reason: 'disabled',
+      available_in: '900',
+      charge_time_left: '600',
       battery: '54',
       charging: 'OFF',
       phase: 'waiting',
@@ -131,6 +147,7 @@ export const CASES: readonly Case[] = [
       pads: [],
     },
     shown: {
+      ...NO_AVAILABILITY,
       battery: 'None',
       charging: 'OFF',
       phase: 'fault',
@@ -150,6 +167,7 @@ export const CASES: readonly Case[] = [
     kind: 'robots',
     state: { v: 1, id: 'r1' },
     shown: {
+      ...NO_AVAILABILITY,
       battery: 'None',
       charging: 'None',
       phase: 'None',

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { Member, type Message } from '../../../../src/protocol/index.ts';
+import { Claims } from '../../../../src/roles/queue/claims.ts';
 import { Lookout } from '../../../../src/roles/queue/lookout.ts';
 import { OverheardQueues } from '../../../../src/roles/queue/overheard-queues.ts';
 import * as msg from '../../protocol/messages.ts';
@@ -13,7 +14,7 @@ const CONFIG = { ...config(0), timing: { ...LAN, dockedLeaseMs: 60 * MINUTE_MS }
 class Listener {
   private readonly member = new Member(CONFIG, settled(config(0).roster), 42);
   private readonly queues = new OverheardQueues(this.member, CONFIG);
-  readonly lookout = new Lookout(this.member, this.queues, 3000);
+  readonly lookout = new Lookout(this.member, this.queues, 3000, new Claims(this.member, 3000));
   private nowMs = 0;
 
   constructor() {

@@ -1,0 +1,31 @@
+/** Whether a robot can take a job, and its requests to charge. */
+
+import { formatWholeSeconds } from '../../view/format.ts';
+import { requestText } from '../../view/requests.ts';
+import type { RobotView } from '../../view/view.ts';
+import type { Store } from '../store.ts';
+import { Fact, PanelFacts } from './facts.tsx';
+
+export function Availability({
+  robot,
+  store,
+}: {
+  readonly robot: RobotView;
+  readonly store: Store;
+}) {
+  const { available, unavailableReason = '', availabilityEndsAtMs = 0, requests = [] } = robot;
+  const leftMs = availabilityEndsAtMs - store.nowMs.value;
+  return (
+    <PanelFacts>
+      <Fact name="Available">
+        {available ? 'Yes' : `No (${unavailableReason.replaceAll('-', ' ')})`}
+        {leftMs > 0 && store.live.value.up && `, for about ${formatWholeSeconds(leftMs)}`}
+      </Fact>
+      {requests.toReversed().map((request) => (
+        <Fact key={request.transaction} name="Request">
+          {requestText(request)} <span class="muted">{request.transaction}</span>
+        </Fact>
+      ))}
+    </PanelFacts>
+  );
+}
