@@ -5,11 +5,22 @@ import { commandFor } from '../../firmware/index.ts';
 import { defaultReplyTimeout } from '../../monitor/host/reply-timeout.ts';
 import { formatList } from '../../monitor/view/format.ts';
 import { resumeVerbOf } from '../../monitor/view/members.ts';
+import { parseTime } from '../../src/common/duration.ts';
+import { formatDuration } from '../../src/common/format.ts';
 import { ORDERS } from '../../src/roles/index.ts';
-import { EXIT, ExitError } from '../cli/errors.ts';
+import { requestText } from '../../src/runtime/request-text.ts';
+import { EXIT, ExitError, usageError } from '../cli/errors.ts';
 import { printJson, warn } from '../cli/say.ts';
 import { openCommandConnection } from '../client/connection.ts';
-import { deliver, EXIT_CODES, type OperatorCommand, type Reply, whyNotReady } from './deliver.ts';
+import {
+  chargeFields,
+  deliver,
+  EXIT_CODES,
+  type OperatorCommand,
+  type Reply,
+  whyNotReady,
+} from './deliver.ts';
+import { awaitResult } from './results.ts';
 import { findMovedRobot, findTarget, type Target, targetsOf } from './targets.ts';
 
 export async function run(typed: string, command: OperatorCommand): Promise<void> {
@@ -20,6 +31,9 @@ export async function run(typed: string, command: OperatorCommand): Promise<void
   const accepted = ORDERS[verb].result![kind === 'robot' ? 'robot' : 'pad'];
   if (accepted === undefined || (kind === 'bare pad' && verb === 'charge'))
     throw new ExitError(mismatchMessage(target, command), EXIT.usage);
+  if (kind !== 'robot' && (command.to ?? command.by ?? command.wait))
+    throw usageError(`${target.id} is a pad, and --to, --by and --wait apply only to robots`);
+  chargeFields(zones[0]!, command);
   const moved = findMovedRobot(zones, target, command);
   const timeoutMs = command.timeoutMs ?? defaultReplyTimeout(zones);
   await using swarm = openCommandConnection(zones, verb, {
@@ -28,9 +42,12 @@ export async function run(typed: string, command: OperatorCommand): Promise<void
   });
   const failure = await whyNotReady(swarm);
   const sent = verb === 'resume' ? resumeVerbOf(swarm.view().robots[target.id]) : verb;
-  const reply =
-    failure ?? (await deliver(swarm, target, { ...command, verb: sent, moved, timeoutMs }));
-  printReply(target, reply, { ...command, accepted });
+  const charge = chargeFields(zones[0]!, command);
+  let reply =
+    failure ?? (await deliver(swarm, target, { ...command, verb: sent, moved, timeoutMs, charge }));
+  if (command.wait) reply = await awaitResult(swarm, target, reply, { ...charge, timeoutMs });
+  const planned = charge.until && `has a deadline in ${formatDuration(parseTime(charge.until)!)}`;
+  printReply(target, reply, { ...command, accepted: planned ?? accepted });
 }
 
 interface Output extends Pick<OperatorCommand, 'json'> {
@@ -42,7 +59,7 @@ interface Output extends Pick<OperatorCommand, 'json'> {
 /** Throws ExitError unless the command was accepted. */
 export function printReply(
   { id, label }: Target,
-  { outcome, error, code, warning, moved }: Reply,
+  { outcome, error, code, warning, moved, transaction, result: ended }: Reply,
   { verb, json, accepted }: Output,
 ): void {
   const document = {
@@ -55,6 +72,8 @@ export function printReply(
     code,
     warning,
     moved,
+    transaction,
+    result: ended,
   };
   if (json) printJson(document);
   if (error !== null) {
@@ -62,7 +81,10 @@ export function printReply(
     throw new ExitError(message, EXIT_CODES[outcome]);
   }
   const result = moved ? `no longer waits for ${formatList(moved)}` : accepted;
-  if (!json) process.stdout.write(`${label} ${warning ? 'has accepted the command' : result}\n`);
+  const text = ended
+    ? `: ${requestText(ended)}`
+    : ` ${warning ? 'has accepted the command' : result}`;
+  if (!json) process.stdout.write(`${label}${text}\n`);
   if (warning) warn(warning);
 }
 

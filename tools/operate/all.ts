@@ -1,4 +1,4 @@
-/** `roost hold`, `park` and `resume` with `--all`: one command to every member that it applies to. */
+/** An operator's command with `--all`, which goes to every member that it applies to. */
 
 import { loadZones, type SwarmConfig } from '../../firmware/config/index.ts';
 import { onFile } from '../../firmware/index.ts';
@@ -10,7 +10,15 @@ import { disabledText, type OperatorVerb, PAD_ORDERS } from '../../src/roles/ind
 import { ExitError } from '../cli/errors.ts';
 import { printJson, say, warn } from '../cli/say.ts';
 import { type CommandConnection, openCommandConnection } from '../client/connection.ts';
-import { deliver, EXIT_CODES, type OperatorCommand, type Reply, whyNotReady } from './deliver.ts';
+import {
+  chargeFields,
+  deliver,
+  EXIT_CODES,
+  type OperatorCommand,
+  type Reply,
+  whyNotReady,
+} from './deliver.ts';
+import { awaitResult } from './results.ts';
 import { findTarget, type Target, targetsOf } from './targets.ts';
 
 interface Result extends Target, Reply {
@@ -24,12 +32,15 @@ const HEADINGS: Partial<Record<OperatorVerb, string>> = {
   hold: 'On hold',
   park: 'Parked',
   resume: 'Resumed',
+  charge: 'Told to charge',
+  cancel: 'Canceled',
 };
 
 export async function run(without: readonly string[], command: OperatorCommand): Promise<void> {
   const { verb } = command;
   const zones = loadZones(command.config, { set: command.set });
   const skipped = without.map((typed) => findTarget(zones, typed, command).id);
+  const { until } = chargeFields(zones[0]!, command);
   const timeoutMs = command.timeoutMs ?? defaultReplyTimeout(zones);
   await using swarm = openCommandConnection(zones, verb, {
     replyWithinMs: timeoutMs,
@@ -42,21 +53,28 @@ export async function run(without: readonly string[], command: OperatorCommand):
   const sent = recipients.map((targets, at) =>
     sendToZone(swarm, zones[at]!, targets, { ...command, timeoutMs }, progress),
   );
-  const results = (await Promise.all(sent).finally(() => progress?.close())).flat();
+  let results = (await Promise.all(sent).finally(() => progress?.close())).flat();
+  const withResult = async (one: Result): Promise<Result> => ({
+    ...one,
+    ...(await awaitResult(swarm, one, one, { timeoutMs, ...(until && { until }) })),
+  });
+  if (command.wait) results = await Promise.all(results.map(withResult));
   const { outcome, error } = failure ?? summaryOf(results, command);
-  const members = results.map(({ id, outcome, error, code, warning }) => ({
+  const members = results.map(({ id, outcome, error, code, warning, transaction, result }) => ({
     id,
     outcome,
     error,
     code,
     warning,
+    transaction,
+    result,
   }));
   const document = { schemaVersion: 1, verb, ok: outcome === 'ok', outcome, error, members };
   if (command.json) printJson(document);
   else printResults(results, command);
   const done = results.filter((result) => result.outcome === 'ok');
   for (const { warning } of done) if (warning) warn(warning);
-  if (verb !== 'resume' && !command.json) {
+  if ((verb === 'hold' || verb === 'park') && !command.json) {
     const unaddressed = recipients.flat().filter(({ id }) => !results.some((one) => one.id === id));
     noteEarlierHolds([...done, ...unaddressed], before, command);
   }
@@ -84,7 +102,7 @@ function recipientsByZone(
 /** Pads close last and open first, so that no robot asks for a closed pad. */
 async function sendToZone(
   swarm: CommandConnection,
-  { anonymous }: SwarmConfig,
+  zone: SwarmConfig,
   targets: readonly Target[],
   command: OperatorCommand & { readonly timeoutMs: number },
   progress: Progress | null,
@@ -101,17 +119,19 @@ async function sendToZone(
         : await deliver(
             swarm,
             target,
-            command,
+            { ...command, charge: chargeFields(zone, command) },
             resumed.map(({ id }) => id),
           );
     progress?.finish(target.label);
     const member = memberOf(swarm.view(), target.id);
-    const isSpare = anonymous && target.kind === 'robot' && hasNoTrace(member);
+    const isSpare = zone.anonymous && target.kind === 'robot' && hasNoTrace(member);
     const staysDisabled = reply.outcome === 'refused' && isDisabled();
     return { ...target, ...reply, isExcused: isSpare || staysDisabled || member?.looked === true };
   };
   const robots = targets.filter(({ kind }) => kind === 'robot');
-  const pads = targets.filter(({ kind }) => kind !== 'robot' && PAD_ORDERS.includes(command.verb));
+  // The charge of a pad powers its contacts, which is never meant for all.
+  const isForPads = command.verb !== 'charge' && PAD_ORDERS.includes(command.verb);
+  const pads = targets.filter(({ kind }) => kind !== 'robot' && isForPads);
   progress?.expect([...robots, ...pads].map(({ label }) => label));
   for (const group of command.verb === 'hold' ? [robots, pads] : [pads, robots])
     for (let from = 0; from < group.length; from += MAX_CONCURRENT)
@@ -123,15 +143,18 @@ function summaryOf(results: readonly Result[], { verb }: OperatorCommand): Reply
   const failed = results.filter(({ outcome, isExcused }) => outcome !== 'ok' && !isExcused);
   const [worst] = failed.toSorted((a, b) => EXIT_CODES[b.outcome] - EXIT_CODES[a.outcome]);
   if (!worst) return { outcome: 'ok', error: null };
+  if (failed.every(({ result }) => result))
+    return { outcome: worst.outcome, error: `the level was not reached by ${labelsOf(failed)}` };
   return {
     outcome: worst.outcome,
     error: `${verb} was not confirmed by ${labelsOf(failed)}; run the command again later, or skip a member with --without`,
   };
 }
 
-function printResults(results: readonly Result[], { verb }: OperatorCommand): void {
+function printResults(results: readonly Result[], { verb, wait }: OperatorCommand): void {
   const done = results.filter(({ outcome }) => outcome === 'ok');
-  if (done.length > 0) process.stdout.write(`${HEADINGS[verb]}: ${labelsOf(done)}\n`);
+  if (done.length > 0)
+    process.stdout.write(`${wait ? 'Reached' : HEADINGS[verb]}: ${labelsOf(done)}\n`);
   for (const { label, outcome, error, isExcused } of results) {
     if (outcome === 'refused') say(`${label} refused: ${error}`);
     else if (error !== null) say(isExcused ? `skipped ${label}, which is not running` : error);

@@ -1,12 +1,14 @@
 /** Sends an operator's command to one member, unless the broker reports that it cannot arrive. */
 
+import type { SwarmConfig } from '../../firmware/config/index.ts';
 import { swarmCommand } from '../../firmware/index.ts';
-import type { CommandResult } from '../../monitor/server/commander.ts';
+import { chargePayloadOf } from '../../firmware/telemetry/index.ts';
+import type { CommandResult, MemberCommand } from '../../monitor/server/commander.ts';
 import { hasNoTrace } from '../../monitor/server/shut-down.ts';
 import type { SwarmView } from '../../monitor/view/view.ts';
-import type { OperatorVerb } from '../../src/roles/index.ts';
+import type { OperatorVerb, RequestStatus } from '../../src/roles/index.ts';
 import { adviceText } from '../cli/advice.ts';
-import { EXIT, type ExitCode } from '../cli/errors.ts';
+import { EXIT, type ExitCode, usageError } from '../cli/errors.ts';
 import { pollUntil } from '../cli/polling.ts';
 import type { SwarmOptions } from '../cli/shared-options.ts';
 import type { CommandConnection } from '../client/connection.ts';
@@ -18,10 +20,14 @@ export interface OperatorCommand extends SwarmOptions {
   /** For the release of a pad: the robot that the user has moved clear of it. */
   readonly moved?: string | undefined;
   readonly timeoutMs?: number | undefined;
+  /** For the charge of a robot. */
+  readonly to?: string | undefined;
+  readonly by?: string | undefined;
+  readonly wait?: boolean | undefined;
 }
 
 /** `unreachable`: the broker or the recipient is offline, or the recipient has never connected. */
-type Outcome = Exclude<CommandResult['outcome'], 'unknown'> | 'unreachable';
+type Outcome = Exclude<CommandResult['outcome'], 'unknown'> | 'unreachable' | 'missed' | 'canceled';
 
 export interface Reply {
   readonly outcome: Outcome;
@@ -31,6 +37,9 @@ export interface Reply {
   readonly warning?: string;
   /** The robot that the release has declared moved. */
   readonly moved?: readonly string[];
+  /** The name of a request to charge, and with `--wait` its result. */
+  readonly transaction?: string;
+  readonly result?: RequestStatus;
 }
 
 export const EXIT_CODES: Readonly<Record<Outcome, ExitCode>> = {
@@ -38,7 +47,22 @@ export const EXIT_CODES: Readonly<Record<Outcome, ExitCode>> = {
   refused: EXIT.config,
   unreachable: EXIT.unreachable,
   'no-answer': EXIT.timeout,
+  missed: EXIT.timeout,
+  canceled: EXIT.config,
 };
+
+/** The level and the deadline for a command that is sent now. Throws an ExitError (2). */
+export function chargeFields(
+  { charging }: SwarmConfig,
+  { to, by }: OperatorCommand,
+): Pick<MemberCommand, 'to' | 'until'> {
+  const fields = chargePayloadOf(
+    { to, until: by },
+    { wallMs: Date.now(), timeZone: charging.timeZone },
+  );
+  if (typeof fields === 'string') throw usageError(fields);
+  return fields;
+}
 
 /** Waits for the broker. Returns the failure, or null. */
 export function whyNotReady({ ready }: Pick<CommandConnection, 'ready'>): Promise<Reply | null> {
@@ -52,7 +76,16 @@ export function whyNotReady({ ready }: Pick<CommandConnection, 'ready'>): Promis
 export async function deliver(
   swarm: CommandConnection,
   { id, kind }: Target,
-  { verb, reason, moved, timeoutMs }: OperatorCommand & { readonly timeoutMs: number },
+  {
+    verb,
+    reason,
+    moved,
+    timeoutMs,
+    charge,
+  }: OperatorCommand & {
+    readonly timeoutMs: number;
+    readonly charge?: Pick<MemberCommand, 'to' | 'until'>;
+  },
   reopened: readonly string[] = [],
 ): Promise<Reply> {
   const hasDeputy = (): boolean => moved !== undefined && !!swarm.view().pads[id]?.deputy;
@@ -64,12 +97,18 @@ export async function deliver(
     const error = `${offline}, so the command was not sent; to see which members are running, use: ${swarmCommand('top')}`;
     return { outcome: 'unreachable', error };
   }
-  const request = { verb, member: id, reason: reason || null, ...(moved && { moved }) };
+  const request = { verb, member: id, reason: reason || null, ...(moved && { moved }), ...charge };
   const caveat = swarm.caveatOf({ ...request, reopened });
-  const { outcome, error, code } = await swarm.send(request);
+  const { outcome, error, code, transaction } = await swarm.send(request);
   if (outcome === 'ok') {
     const warning = caveat && { warning: adviceText(caveat) };
-    return { outcome, error, ...warning, ...(moved && { moved: [moved] }) };
+    return {
+      outcome,
+      error,
+      ...warning,
+      ...(moved && { moved: [moved] }),
+      ...(transaction && { transaction }),
+    };
   }
   const { robots, pads } = swarm.view();
   if (outcome === 'no-answer' && kind !== 'bare pad' && hasNoTrace(robots[id] ?? pads[id]))

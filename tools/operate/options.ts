@@ -41,7 +41,7 @@ export function addOperatorCommands(program: Command): void {
 
 function addVerb(program: Command, verb: OperatorVerb): void {
   const { help, result } = ORDERS[verb];
-  const takesAll = ['hold', 'park', 'resume'].includes(verb);
+  const takesAll = ['hold', 'park', 'resume', 'charge', 'cancel'].includes(verb);
   const kinds = Object.keys(result!);
   const command = addSwarmOptions(program.command(verb))
     .description(help!)
@@ -51,9 +51,22 @@ function addVerb(program: Command, verb: OperatorVerb): void {
     command
       .option('--moved <robot>', 'state that you have moved this robot out of the way')
       .option('--yes', 'has no effect, because this command asks no question');
+  if (verb === 'charge')
+    command
+      .option('--to <percent>', 'level to charge to (default: chargeTo)')
+      .option('--by <time>', 'work on, and have that level by 07:00, 2030-01-07T07:00 or in 8h')
+      .option(
+        '--wait',
+        'wait for the result; exit with 5 if it is missed, and 3 if it is canceled',
+      );
   if (takesAll)
     command
-      .option('--all', `${verb} every ${kinds.join(' and ')}`)
+      .option(
+        '--all',
+        verb === 'charge' || verb === 'cancel'
+          ? 'send it to every robot'
+          : `${verb} every ${kinds.join(' and ')}`,
+      )
       .option(
         '--without <ids>',
         'with --all: skip these members (comma-separated)',

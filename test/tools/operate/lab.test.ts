@@ -60,7 +60,10 @@ test.each([
   'hold',
   'hold r1 --all',
   'resume r1 --without r2',
-  'charge --all',
+  'release --all',
+  'charge p1 --to 80',
+  'charge r1 --to 0.8',
+  'charge --all --by 2020-01-01T07:00',
   'disable p1',
   'acknowledge way',
 ])('%s is a usage error', async (line) => {
