@@ -2,6 +2,7 @@
 import {
   MINUTES_PER_WEEK,
   POLICY_NAMES,
+  type ScheduleDeadline,
   type ScheduleWindow,
   WEEKDAYS,
 } from '../../src/roles/charging/index.ts';
@@ -19,7 +20,8 @@ export function withMixedRules(scenario: Scenario): Scenario {
   const policy = random.pick(POLICY_NAMES);
   const topUpBelow = level(random, charging.requestBelow + 1, charging.chargeTo - 1);
   const topsUp = random.happens(0.85);
-  const schedule = Array.from({ length: random.below(4) }, () => windowOf(random));
+  const windows = Array.from({ length: random.below(4) }, () => windowOf(random));
+  const schedule = [...windows, ...deadlinesOf(new RandomStream(scenario.seed, 'deadlines'))];
   const fleet = Array.from({ length: anonymous ? 0 : robots }, () => overridesOf(random, scenario))
     .map((own, index) => [`r${index + 1}`, own] as const)
     .filter(([, own]) => Object.keys(own).length > 0);
@@ -74,6 +76,15 @@ function windowOf(random: RandomStream): ScheduleWindow {
     ...(random.happens(0.7) && { topUpBelow: level(random, requestBelow + 1, 90) }),
     chargeTo: level(random, 91, 100),
   };
+}
+
+/** Every third run has up to eight a day, because most runs last only some hours. */
+function deadlinesOf(random: RandomStream): ScheduleDeadline[] {
+  const length = random.happens(1 / 3) ? level(random, 1, 8) : 0;
+  return Array.from({ length }, () => ({
+    by: hoursOf(random).to,
+    chargeTo: level(random, 40, 100),
+  }));
 }
 
 /** The minutes differ, because a window must not end when it starts. */

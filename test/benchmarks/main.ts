@@ -30,6 +30,7 @@ const BENCHMARKS: Readonly<Record<string, () => Promise<Figure[]>>> = {
   levels: async () => (await import('./scarcity.ts')).levels(),
   gauges: async () => (await import('./gauges.ts')).gauges(),
   shift: async () => (await import('./charging.ts')).shift(),
+  deadlines: async () => (await import('./deadlines.ts')).deadlines(),
   'token-wait': async () => (await import('./token-wait.ts')).tokenWait(),
   'air-share': async () => (await import('./air-share.ts')).airShare(),
   boards: async () => (await import('./boards.ts')).boards(),

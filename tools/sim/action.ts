@@ -223,7 +223,8 @@ function printSummary(
 function jsonOf(summary: Summary, { overview }: SummaryOptions): object {
   if (!overview) return summary;
   const { assumptions, capacity, problems, advice } = overview;
-  return { ...summary, schemaVersion: 1, assumptions, capacity, problems, advice };
+  const deadlines = overview.zones.flatMap((zone) => zone.deadlines);
+  return { ...summary, schemaVersion: 1, assumptions, capacity, problems, advice, deadlines };
 }
 
 /**

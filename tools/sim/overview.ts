@@ -1,8 +1,11 @@
 /** What a run of real robots reports in addition to its summary: figures, advice and assumptions. */
+
+import { compareIds } from '../../monitor/view/format.ts';
 import { formatShare } from '../../sim/campaign/index.ts';
 import type { ZoneHistory } from '../../sim/history/index.ts';
 import type { ZoneCapacity } from '../../sim/report/index.ts';
 import { formatCount } from '../../src/common/format.ts';
+import { MINUTES_PER_DAY, WEEKDAYS } from '../../src/roles/charging/index.ts';
 import { withInvokedCommand } from '../cli/say.ts';
 import type { Advice } from './advice/advise.ts';
 
@@ -35,7 +38,25 @@ export function figuresOf(zones: readonly ZoneHistory[]): Figure[] {
       'level at shift start',
       `${Math.round(sum((zone) => [...zone.shiftStartLevels]) / levels.length)} %`,
     ]);
+  const results = zones.flatMap(({ deadlines }) => deadlines);
+  const reached = results.filter(({ status }) => status === 'reached');
+  if (results.length > 0) figures.push(['deadlines met', `${reached.length} of ${results.length}`]);
   return figures;
+}
+
+/** One line for each deadline, with the true levels. */
+export function deadlineLines({ zones }: Overview): string[] {
+  const results = zones.flatMap(({ deadlines }) => deadlines);
+  return [...Map.groupBy(results, ({ minute }) => minute)].map(([minute, all], index) => {
+    const levels = all
+      .toSorted((a, b) => compareIds(a.robot, b.robot))
+      .map(
+        ({ robot, percent, cause }) => `${robot} ${percent} %${cause ? ` (missed: ${cause})` : ''}`,
+      );
+    const day = WEEKDAYS[Math.floor(minute / MINUTES_PER_DAY) % WEEKDAYS.length];
+    const time = new Date(minute * 60_000).toISOString().slice(11, 16);
+    return `${index === 0 ? '\n' : ''}${all[0]!.to} % by ${day} ${time}: ${levels.join(', ')}`;
+  });
 }
 
 export function capacityLines({ capacity }: Overview): string[] {

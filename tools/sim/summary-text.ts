@@ -21,7 +21,13 @@ import {
   plural,
 } from '../../src/common/format.ts';
 import { fleetLines } from './fleet-text.ts';
-import { adviceLines, assumptionLines, capacityLines, type Overview } from './overview.ts';
+import {
+  adviceLines,
+  assumptionLines,
+  capacityLines,
+  deadlineLines,
+  type Overview,
+} from './overview.ts';
 
 /** From this many runs on, a campaign is expected to have visited the rare states. */
 const CAMPAIGN_RUNS = 100;
@@ -66,7 +72,9 @@ export function summaryText(
   const length = formatDuration((1000 * simulatedSeconds) / seeds);
   const lines = [
     ...outcomeLines(summary, overview),
-    ...(overview ? [...capacityLines(overview), ...adviceLines(overview)] : []),
+    ...(overview
+      ? [...deadlineLines(overview), ...capacityLines(overview), ...adviceLines(overview)]
+      : []),
     '',
     `${plural(seeds, 'run')} of ${length}${seeds === 1 ? '' : ' on average'}: ${verdicts(summary)}`,
     ...summary.notChecked.map(notCheckedLine(seeds)),

@@ -347,3 +347,17 @@ test('--battery gives the robots of a swarm file a preset, whose times --work ov
     .bodies!;
   expect(scenario.bodies).toMatchObject({ workMs, chargeMs });
 });
+
+test('a run reports the levels at each deadline, and does not count the rest as waiting', async () => {
+  const schedule = [{ by: '02:00', chargeTo: 80 }];
+  const file = writeSwarm(folder, 'deadline.yaml', { robots: robots(2), charging: { schedule } });
+  const { deadlines, problems } = await json(`-c ${file} --for 125min`);
+  expect(deadlines).toMatchObject([
+    { minute: 120, status: 'reached' },
+    { minute: 120, status: 'reached' },
+  ]);
+  expect(
+    Math.min(...deadlines.map(({ percent }: { percent: number }) => percent)),
+  ).toBeGreaterThanOrEqual(80);
+  expect(problems).toEqual([]);
+});
