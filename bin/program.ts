@@ -19,6 +19,7 @@ import { withInvokedCommand } from '../tools/cli/say.ts';
 import { requirePlatform } from '../tools/cli/windows.ts';
 import { addCompareCommand } from '../tools/compare/options.ts';
 import { addCompletionCommand } from '../tools/completion/options.ts';
+import { addConnectCommand } from '../tools/connect/options.ts';
 import { addDemoCommand } from '../tools/demo/options.ts';
 import { addDoctorCommand } from '../tools/doctor/options.ts';
 import { addEtherCommand } from '../tools/ether/options.ts';
@@ -60,6 +61,7 @@ const COMMANDS: Readonly<Record<string, readonly ((program: Command) => void)[]>
     addTestCommand,
     addFlashCommand,
     addBenchCommand,
+    addConnectCommand,
     addUpCommand,
   ],
   'Plan and simulate:': [

@@ -7,9 +7,9 @@ export const CERTIFICATE_FILE = 'monitor-tls.crt';
 
 const TOKEN_BYTES = 24;
 
-export function newTokenLine(name: string, access: 'read' | 'command'): string {
+export function newTokenLine(name: string, access: 'read' | 'charging' | 'command'): string {
   const token = randomBytes(TOKEN_BYTES).toString('hex');
-  return `${name} ${token}${access === 'read' ? ' read-only' : ''}\n`;
+  return `${name} ${token}${{ read: ' read-only', charging: ' charging', command: '' }[access]}\n`;
 }
 
 /** The SHA-256 fingerprint, as browsers show it. Null unless the text has a certificate. */

@@ -22,7 +22,7 @@ import { mainBroker, tokensPath, usesHub } from '../broker/hub-settings.ts';
 import { renewCertificates } from '../broker/mosquitto/broker-certificates.ts';
 import { LOOPBACK_HOSTS } from '../broker/mosquitto/configuration.ts';
 import { newPassword } from '../broker/mosquitto/passwords.ts';
-import { brokerUsers } from '../broker/mosquitto/users.ts';
+import { brokerUsers, SOFTWARE_USER } from '../broker/mosquitto/users.ts';
 import { masterPathBeside, newMasterText } from '../keys/master.ts';
 import { namedBoards } from '../swarm-file/swarm-file.ts';
 import { newTokenLine } from './monitor-files.ts';
@@ -71,7 +71,10 @@ export class NewSecrets implements Disposable {
         this.addPassword(zone, id);
     this.write(
       tokensPath(config),
-      () => newTokenLine('owner', 'command') + newTokenLine('viewer', 'read'),
+      () =>
+        newTokenLine('owner', 'command') +
+        newTokenLine('viewer', 'read') +
+        newTokenLine(SOFTWARE_USER, 'charging'),
     );
     if (existsSync(config.broker.caFile!)) return;
     const folder = dirname(config.broker.caFile!);

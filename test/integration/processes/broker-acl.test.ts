@@ -198,6 +198,17 @@ test('Home Assistant may send only the commands of its buttons', async () => {
   );
 });
 
+test("the owner's software may only charge, cancel, park and unpark robots", async () => {
+  const commands = ['robots/r1', 'pads/p1'].flatMap((member) =>
+    ORDER_NAMES.map((verb) => `${member}/cmd/${verb}`),
+  );
+  const others = ['radio/main', 'robots/r1/state', 'robots/r1/update/order', 'hub/looked/r1'];
+  const topics = [...commands, ...others].map((topic) => `${BASE}/${topic}`);
+  expect(await passes('software', topics, `${BASE}/robots/r2/cmd/park`)).toEqual(
+    ['charge', 'cancel', 'park', 'unpark'].map((verb) => `${BASE}/robots/r1/cmd/${verb}`),
+  );
+});
+
 describe('a connection fails with', () => {
   const messageFor = (code: string | number, ca: string | null = null) =>
     describeBrokerError(parseBrokerUrl(broker.url) as BrokerAddress, { code }, ca);

@@ -25,8 +25,9 @@ test('a new hub has a token that commands and one that reads, and names its QR c
   const { cwd, config } = await init('--board', 'program', '--hub', 'p1', '--ssh', 'pi@%id.local');
   const { tokens, tokenHelp } = openTokens(config, undefined, true);
   expect(bearersIn(cwd).map((bearer) => tokens!.holderOf(bearer))).toMatchObject([
-    { name: 'owner', isReadOnly: false },
-    { name: 'viewer', isReadOnly: true },
+    { name: 'owner', access: undefined },
+    { name: 'viewer', access: 'read' },
+    { name: 'software', access: 'charging' },
   ]);
   expect(tokenHelp).toContain('roost flash --all');
   expect(tokenHelp).not.toContain('--tokens');
@@ -44,6 +45,6 @@ test('a monitor without tokens creates one that reads if it is shared, and keeps
   vi.stubEnv('ROOST_MONITOR', 'yes');
   onTestFinished(() => void vi.unstubAllEnvs());
   const onBoard = openTokens(config, undefined, true);
-  expect(onBoard.tokens!.holderOf(bearer)).toMatchObject({ isReadOnly: true });
+  expect(onBoard.tokens!.holderOf(bearer)).toMatchObject({ access: 'read' });
   expect(onBoard.tokenHelp).toContain('--status');
 });

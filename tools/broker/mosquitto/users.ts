@@ -35,6 +35,7 @@ import {
   listedPads,
   type RobotEntry,
 } from '../../../src/protocol/index.ts';
+import { SOFTWARE_VERBS } from '../../../src/roles/index.ts';
 import { BRIDGE_USER, bridgeRoutes, homeAssistantRights, type Right } from '../bridge-routes.ts';
 
 export interface BrokerUser {
@@ -57,11 +58,14 @@ function logsInAs({ anonymous }: SwarmConfig, { kind, id }: Member): string {
   return anonymous && kind === 'robots' ? IDENTICAL_ID : id;
 }
 
+export const SOFTWARE_USER = 'software';
+
 /** The users that are not members, by id. */
 const OTHERS: Readonly<Record<string, string>> = {
   [MONITOR_USER]: 'roost monitor and roost top: read all topics and send commands',
   viewer: 'read-only access for people and tools',
   homeassistant: 'Home Assistant: read member states and send the commands of its buttons',
+  [SOFTWARE_USER]: "the owner's software: read states, and charge, cancel and park robots",
   fleet: 'VDA 5050 fleet manager',
   [ADMINISTRATOR_USER]: 'roost rotate, roost revoke, roost clean and roost flash --ota',
 };
@@ -249,6 +253,18 @@ function rightsOfOthers(config: SwarmConfig, id: string): Right[] {
       ];
     case 'viewer':
       return [...KINDS, 'hub'].map((kind) => ['read', `${base}/${kind}/#`]);
+    case SOFTWARE_USER:
+      return [
+        ...KINDS.flatMap((kind) =>
+          ['availability', 'state', 'event'].map(
+            (leaf): Right => ['read', `${base}/${kind}/+/${leaf}`],
+          ),
+        ),
+        ...SOFTWARE_VERBS.flatMap((verb): Right[] => [
+          ['write', `${base}/robots/+/cmd/${verb}`],
+          ['read', `${base}/robots/+/cmd/${verb}/reply`],
+        ]),
+      ];
     case 'homeassistant':
       return [['readwrite', 'homeassistant/#'], ...homeAssistantRights(swarm)];
     case BRIDGE_USER:

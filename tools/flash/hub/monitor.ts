@@ -79,7 +79,9 @@ async function installedMonitor(shell: BoardShell) {
   const file =
     (given === undefined ? await readInstalled(shell, TOKENS_FILE) : null) ??
     (await readMonitorFile(shell, given ?? TOKENS_FILE));
-  const lines = [...(file ?? '').matchAll(/^\s*[^#\s]\S*[ \t]+(\S+)([ \t]+read-only)?/gm)];
+  const lines = [
+    ...(file ?? '').matchAll(/^\s*[^#\s]\S*[ \t]+(\S+)([ \t]+(?:read-only|charging))?/gm),
+  ];
   const commanding = lines.find(([, , readOnly]) => readOnly === undefined);
   return {
     option,
