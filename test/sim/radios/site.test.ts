@@ -103,9 +103,10 @@ test('a gateway that transmits over every reply violates L8', async () => {
         send(from, bytes);
         if (from === host.station) send(from, new Uint8Array(120));
       };
-      swarm.robots[0]!.command('park');
+      // A reply that has waited behind a report may miss the noise, so one command is not enough.
+      for (const robot of swarm.robots) robot.command('park');
     });
     return [];
   });
-  expect(failure).toMatchObject({ promise: 'L8' });
+  expect(failure).toMatchObject({ promise: 'L8', what: expect.stringContaining('park') });
 });
