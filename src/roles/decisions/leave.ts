@@ -81,7 +81,8 @@ export function decideLeave(
 export function goalAt(situation: Situation, { pad, queue }: PadOutlook, from = 0): number {
   const { levels, targets, demand } = situation;
   // A visit for a deadline that has passed ends as soon as the robot can work.
-  const asked = demand.goal ?? (demand.reason === 'deadline' ? midpointOf(levels) : null);
+  const isOver = demand.reason === 'deadline' && demand.command === null;
+  const asked = demand.goal ?? (isOver ? midpointOf(levels) : null);
   if (asked !== null) return Math.max(asked, needGoal(situation));
   const limit = targetPercent(levels, policyOf(levels).looksAhead ? queue.length : 0);
   const goal = queue.length > 0 ? Math.min(targets.chargeTo, limit) : targets.chargeTo;

@@ -262,9 +262,9 @@ export class Pursuit {
     const { book, demand, situation } = this.parts;
     const begun = [...this.plans].filter(([{ status }]) => status !== 'planned');
     const goals = [
-      ...book.open.flatMap((one) =>
-        isImmediate(one) && one.to ? readingOf(situation, one.to) : [],
-      ),
+      ...book.open
+        .filter((one) => isImmediate(one) && (one.to !== null || begun.length > 0))
+        .map((one) => readingOf(situation, this.toOf(one))),
       ...begun.map(([, { goal }]) => goal),
     ];
     const floor = situation.levels.requestBelow + WORTHWHILE_PERCENT;

@@ -172,6 +172,15 @@ test('cancel returns a robot to work that keeps its level for a deadline', async
   });
 });
 
+test('a plain charge is a full one, also while the robot keeps a lower level for a deadline', async () => {
+  await withClient({ batteries: [40] }, async (client, swarm) => {
+    await client.charge({ to: 60, until: '5min' });
+    await swarm.until('it has that level', () => client.state().unavailableReason === 'deadline');
+    await client.charge({ transaction: 'now' });
+    expect(await client.result('now')).toMatchObject({ status: 'reached', battery: 90 });
+  });
+});
+
 test('a request has one result, wherever a power cut falls', async () => {
   for (const afterMs of [-20_000, -5, 1, 4, 8, 300])
     await withClient({}, async (client, swarm) => {

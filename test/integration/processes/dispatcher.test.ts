@@ -91,7 +91,8 @@ test('no job is interrupted, and each request has one result', {
     );
   }
 
-  expect(await roost('cancel', '--all')).toMatchObject({ code: 0 });
+  await roost('charge', 'r3', '--by', '1h');
+  expect(await roost('cancel', 'r3')).toMatchObject({ code: 0 });
   const all = await roost('charge', '--all', '--to', '80', '--by', '20s', '--wait', '--json');
   expect(all.code, all.stderr).toBe(0);
   expect(JSON.parse(all.stdout).members).toMatchObject(
