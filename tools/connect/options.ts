@@ -5,9 +5,9 @@ import { addSwarmOptions, lazily } from '../cli/shared-options.ts';
 
 const HELP = `
 The login can read states, and can send charge, cancel, park and unpark to robots.
-Keep the output secret. To use it in Node.js:
+Keep the output secret. To use it in Node.js, from your software's folder:
 
-  (umask 077; roost connect > software.env)
+  (umask 077; roost connect -c ../swarm/swarm.yaml > software.env)
   node --env-file=software.env dispatcher.ts`;
 
 export function addConnectCommand(program: Command): void {
