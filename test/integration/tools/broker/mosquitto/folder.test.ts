@@ -23,7 +23,7 @@ describe('the broker setup', () => {
     expect(open.sort()).toEqual(expected);
     const names = readdirSync(path('broker/passwords'));
     const passwords = names.map((name) => read('broker/passwords', name));
-    expect([passwords.length, new Set(passwords).size]).toEqual([8, 8]);
+    expect([passwords.length, new Set(passwords).size]).toEqual([9, 9]);
     for (const password of passwords) {
       expect(password).toMatch(/^[\w-]{32}\n$/);
       expect(inBroker('roost.passwd')).not.toContain(password.trim());
