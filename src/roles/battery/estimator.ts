@@ -212,7 +212,11 @@ export class Estimator implements BatteryForecast {
   plannedChargeMs(pad: PadIndex, from: number, to: number): number | null {
     const isTimed = this.followsVoltage || this.cycle.timed !== null;
     const shownMs = isTimed ? null : this.rates.curveMs(pad, from, Math.min(to, this.limit ?? to));
-    return shownMs ?? this.chargeMs(pad, from, to);
+    const plainMs = this.chargeMs(pad, from, to);
+    // A coarse gauge has measured each decile as a whole.
+    return shownMs !== null && this.gauge.step > 1
+      ? Math.max(shownMs, plainMs!)
+      : (shownMs ?? plainMs);
   }
 
   hasChargedOn(pad: PadIndex): boolean {

@@ -41,6 +41,7 @@ export interface Plan {
 const MARGIN = 1.04;
 /** Until a rate is learned, the plan errs on the early side. */
 export const UNLEARNED = { chargePointMs: 120_000, workPointMs: 60_000 } as const;
+const LAST_WARNING_SETTLES = 10;
 /** Deadlines that the pads cannot meet must not stop the fleet all day. */
 const MAX_REST_MS = 6 * 3_600_000;
 /** Among similar deadlines, the emptiest battery goes first, so that the others rest less. */
@@ -87,7 +88,9 @@ function visitAt(
   const from = Math.max(worked, Math.min(percent, levels.requestBelow));
   const restMs = task.untilMs - startMs - visitMs(situation, from, Math.min(level, 100));
   const lost = (battery.percent ?? 0) - afterRest(situation, Math.max(0, restMs));
-  const goal = Math.min(Math.round(level + lost), 100);
+  // A coarse gauge shows the goal only at its next step.
+  const { step } = battery.gauge;
+  const goal = Math.min(Math.ceil(Math.round(level + lost) / step) * step, 100);
   return [goal, task.rests || worked >= goal ? 0 : visitMs(situation, from, goal)];
 }
 
@@ -115,10 +118,10 @@ export function planOf(situation: Planning, task: Task, swarm: Swarm, guessMs: n
   const hasRivals = needsMs > 0 && swarm.robots > Math.max(allies, working.length);
   const queues = pads.map(({ queue }) => queue.filter(({ isDue }) => !isDue).length);
   const leadMs = hasRivals ? eachMs * (1 + Math.min(...queues)) : 0;
-  const required = Math.min(requiredOf(situation, to), battery.limit ?? 100);
-  // No battery gains a point faster than its reading settles.
-  const leastMs = (required - percent) * situation.settleMs;
-  const times = pads.map(({ pad }) => battery.plannedChargeMs(pad, percent, required) ?? leastMs);
+  const required = requiredOf(situation, to);
+  const times = pads.map(({ pad }) => battery.plannedChargeMs(pad, percent, required) ?? 0);
+  // Whatever the rates say, a level that is still missing is announced before the deadline.
+  const leastMs = (LAST_WARNING_SETTLES + required - percent) * situation.settleMs;
   return {
     claim,
     goal,
@@ -126,6 +129,6 @@ export function planOf(situation: Planning, task: Task, swarm: Swarm, guessMs: n
     startMs: Math.max(earliestMs, ownMs - leadMs),
     firstStartMs: Math.max(earliestMs, Math.min(ownMs, ...before) - leadMs),
     waitMs: shortestWaitMs(known, claims, working) / MARGIN,
-    chargeMs: percent >= required ? 0 : Math.min(...times),
+    chargeMs: percent >= required ? 0 : Math.max(leastMs, Math.min(...times)),
   };
 }
