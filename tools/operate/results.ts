@@ -1,15 +1,13 @@
 /** `roost charge --wait`: follows a request in its robot's state until it has a result. */
 
-import { setTimeout as sleep } from 'node:timers/promises';
 import { STATE_REFRESH_MS } from '../../firmware/telemetry/index.ts';
 import { parseTime } from '../../src/common/duration.ts';
 import { requestText } from '../../src/runtime/request-text.ts';
+import { pollUntil } from '../cli/polling.ts';
 import { warn } from '../cli/say.ts';
 import type { CommandConnection } from '../client/connection.ts';
 import type { Reply } from './deliver.ts';
 import type { Target } from './targets.ts';
-
-const POLL_MS = 200;
 
 /** Reads the state, which also has a result whose event was lost. `until` is as it was sent. */
 export async function awaitResult(
@@ -19,22 +17,22 @@ export async function awaitResult(
   { until = '', timeoutMs }: { readonly until?: string; readonly timeoutMs: number },
 ): Promise<Reply> {
   if (reply.outcome !== 'ok') return reply;
-  const untilMs =
-    performance.now() +
-    (parseTime(until) ?? Number.POSITIVE_INFINITY) +
-    timeoutMs +
-    STATE_REFRESH_MS;
-  for (let wasLate = false; performance.now() < untilMs; await sleep(POLL_MS)) {
+  const limitMs = (parseTime(until) ?? Number.POSITIVE_INFINITY) + timeoutMs + STATE_REFRESH_MS;
+  let ended: Reply | undefined;
+  let wasLate = false;
+  await pollUntil(() => {
     const { requests = [] } = swarm.view().robots[id] ?? {};
     const result = requests.find(({ transaction }) => transaction === reply.transaction);
-    if (!result) continue;
+    if (!result) return false;
     const { status } = result;
     const text = `${label}: ${requestText(result)}`;
-    if (status === 'reached') return { ...reply, result };
+    if (status === 'reached') ended = { ...reply, result };
     if (status === 'missed' || status === 'canceled')
-      return { ...reply, result, outcome: status, error: text };
+      ended = { ...reply, result, outcome: status, error: text };
     if (status === 'late' && !wasLate) warn(text);
     wasLate = status === 'late';
-  }
-  return { ...reply, outcome: 'no-answer', error: `${label} reported no result by the deadline` };
+    return ended !== undefined;
+  }, limitMs);
+  const error = `${label} reported no result by the deadline`;
+  return ended ?? { ...reply, outcome: 'no-answer', error };
 }
