@@ -12,7 +12,7 @@ import {
   TEXT,
   WHOLE,
 } from '../../src/common/shape.ts';
-import { MAX_PADS, MAX_ROBOTS } from '../../src/protocol/index.ts';
+import { MAX_PADS, MAX_ROBOTS, REQUEST_RESULTS } from '../../src/protocol/index.ts';
 import { type BatteryFacts, GAUGE_KINDS, type RequestStatus } from '../../src/roles/index.ts';
 import type { BridgeStatus, LinkStatus } from '../../src/runtime/member-state.ts';
 import type { WaitReport } from '../../src/runtime/reason-text.ts';
@@ -112,7 +112,7 @@ const request = someFields<RequestStatus>(
   {
     transaction: orNull(LINE),
     to: orNull(PERCENT),
-    status: oneOf('open', 'late', 'reached', 'missed', 'canceled'),
+    status: oneOf('open', 'late', ...REQUEST_RESULTS),
     cause: WORD,
     secondsLeft: WHOLE,
     battery: orNull(PERCENT),

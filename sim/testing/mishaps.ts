@@ -1,7 +1,6 @@
 /** How each mishap chooses its victim and its moment. A script yields to let one step of the room pass. */
 
-import { distance, offset, type Pose } from '../floor/geometry.ts';
-import { DEGREE } from '../floor/index.ts';
+import { DEGREE, distance, offset, type Pose } from '../floor/geometry.ts';
 import type { RandomStream } from '../world/random-stream.ts';
 import type { Computer } from './computer.ts';
 import type { MishapKind } from './mishap-kinds.ts';

@@ -1,6 +1,6 @@
 /** Keeps the last minutes of a run for its report. */
 
-import { DEGREE } from '../floor/index.ts';
+import { DEGREE } from '../floor/geometry.ts';
 import type { Simulation } from './simulation.ts';
 
 export interface Frame {

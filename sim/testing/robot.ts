@@ -1,7 +1,6 @@
 /** A robot as a test sees it: where it truly is, and the mishaps that can happen to it. */
 
-import { wrap } from '../floor/geometry.ts';
-import { DEGREE } from '../floor/index.ts';
+import { DEGREE, wrap } from '../floor/geometry.ts';
 import { SENSOR_DEFECTS, type SensorDefect, type SensorName } from '../floor/sensors.ts';
 import type { Computer } from './computer.ts';
 
