@@ -176,6 +176,8 @@ sampled(test).each(CASES)(
 
       for (const [id, verb, payload] of messages(running, pads)) {
         await operator.command(id, verb, payload);
+        // A robot that has a turn backs off first, and can only be restarted after that.
+        if (verb === 'stop') await swarm.stopped(id);
         await expectClosed(`${verb} ${JSON.stringify(payload)} to ${id}`, 500);
       }
       await expectClosed('the messages', 4 * MINUTE_MS);
