@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import type { Durable, ListedMember, MemberIndex, Roster } from '../../src/protocol/index.ts';
-import { decodeDurable } from '../../src/runtime/durable-file.ts';
+import { decodeDurable, isIntactState } from '../../src/runtime/durable-file.ts';
 import { nodeCrypto } from '../platform/crypto.ts';
 import {
   agreed,
@@ -17,6 +17,7 @@ import {
 } from '../settings/numbering.ts';
 import type { SwarmConfig } from '../settings/swarm-config.ts';
 import { type Disk, systemDisk } from '../store/disk.ts';
+import { readNewest } from '../store/file-store.ts';
 
 /** Durable states by member id. */
 export type States = ReadonlyMap<string, Durable>;
@@ -29,7 +30,8 @@ export interface StoredNumbering extends KnownNumbering {
 /** Null if the file is missing or unusable, which its member reports when it starts. */
 export function readState(path: string, disk: Disk = systemDisk): Durable | null {
   try {
-    const stored = disk.exists(path) ? decodeDurable(nodeCrypto, disk.read(path)) : null;
+    const { bytes } = readNewest(disk, path, (each) => isIntactState(nodeCrypto, each));
+    const stored = bytes && decodeDurable(nodeCrypto, bytes);
     return stored?.state === 'intact' ? stored.durable : null;
   } catch {
     return null;

@@ -30,7 +30,8 @@ export function openBatteryMemory(
   { isVirtual }: { readonly isVirtual: boolean },
 ): BatteryMemory {
   const onError = (message: string | null) => message !== null && log.warn(message);
-  const store = openFileStore({ ...where, kind: 'battery', onError });
+  const isIntact = (bytes: Uint8Array) => typeof decodeLearned(nodeCrypto, bytes) === 'object';
+  const store = openFileStore({ ...where, kind: 'battery', isIntact, onError });
   const fits = (learned: Learned): boolean => isVirtual || !isSimulated(learned);
   const found = load(store);
   const loaded = typeof found === 'object' && !fits(found) ? 'its rates were simulated' : found;

@@ -14,7 +14,7 @@ import type { LevelOverrides } from '../../src/roles/charging/index.ts';
 import type { BodyReport, Calendar, PadReport, RoleInput } from '../../src/roles/index.ts';
 import { hideCredentials } from '../../src/runtime/credentials.ts';
 import { DiskWatch } from '../../src/runtime/disk-watch.ts';
-import { stateStore } from '../../src/runtime/durable-file.ts';
+import { isIntactState, stateStore } from '../../src/runtime/durable-file.ts';
 import type { Body, PadBody } from '../../src/runtime/ports.ts';
 import { type MakeBody, openBody } from '../body/open-body.ts';
 import { openPadMemory } from '../body/pad-memory.ts';
@@ -146,6 +146,7 @@ export async function openResources(options: ResourceOptions): Promise<MemberRes
       id,
       files: disk,
       timers,
+      isIntact: (bytes) => isIntactState(nodeCrypto, bytes),
       onError: (message) => {
         watch.setError('state', message);
         if (message === null) return log.info('the state can be saved again');

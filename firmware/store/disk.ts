@@ -8,6 +8,7 @@ import {
   openSync,
   readFileSync,
   renameSync,
+  statSync,
 } from 'node:fs';
 import { open, rename, rm, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
@@ -62,6 +63,7 @@ export interface Disk extends FileLayer {
   /** Creates the folder if it is missing. Throws a StoreError. */
   prepareFolder(folder: string): void;
   exists(path: string): boolean;
+  isFile(path: string): boolean;
   /** Throws the system's error, with the code ENOENT for a missing file. */
   read(path: string): Buffer;
   /** Renames a damaged file and returns its new path. Throws a StoreError. */
@@ -72,6 +74,7 @@ export const systemDisk: Disk = {
   ...systemFiles,
   prepareFolder,
   exists: existsSync,
+  isFile: (path) => existsSync(path) && !!statSync(path, { throwIfNoEntry: false })?.isFile(),
   read: (path) => readFileSync(path),
   keepDamaged,
 };

@@ -1,21 +1,22 @@
 /**
  * A member's durable state: one small file, replaced atomically.
  *
- * The bytes are written to a temporary file, flushed and renamed, and then the folder is flushed.
- * Without that last step a power cut could restore the old file, and the member would forget a vote
- * that it has already cast. Only one save runs at a time, and of the queued saves only the newest
- * is written.
+ * The bytes are written to a temporary file, flushed and renamed. A power cut could undo the
+ * renaming, so the folder is flushed too, unless a checksum lets the next start recognize a complete
+ * temporary file. Only one save runs at a time, and of the queued saves only the newest is written.
  */
 
 import { join } from 'node:path';
 import type { Store } from '../../src/runtime/ports.ts';
 import { systemTimers, type Timers } from '../platform/timer.ts';
 import { type Disk, systemDisk } from './disk.ts';
-import { replaceFile } from './replace-file.ts';
+import { draftOf, replaceByDraft, replaceFile } from './replace-file.ts';
 import { describeFileError, StoreError } from './store-error.ts';
 
 const FIRST_RETRY_MS = 1000;
 const LONGEST_RETRY_MS = 10_000;
+
+type Validator = (bytes: Uint8Array) => boolean;
 
 export interface FileStoreOptions {
   /** The folder for durable state, created if missing. */
@@ -24,6 +25,8 @@ export interface FileStoreOptions {
   readonly id: string;
   /** The file extension. Defaults to `state`. */
   readonly kind?: string;
+  /** Recognizes a complete file. With it, each save after the first takes only one flush. */
+  readonly isIntact?: Validator;
   /** Called with a message when saving fails, and with null when it works again. */
   onError(message: string | null): void;
   /** Overrides for the system's file operations. */
@@ -54,7 +57,7 @@ interface Waiting {
 
 /** Creates the folder. Throws a StoreError if that fails. */
 export function openFileStore(options: FileStoreOptions): FileStore {
-  const { folder, id, kind = 'state', onError } = options;
+  const { folder, id, kind = 'state', onError, isIntact } = options;
   const { timers = systemTimers, firstRetryMs = FIRST_RETRY_MS } = options;
   const disk = { ...systemDisk, ...options.files };
   const name = `${id}.${kind}`;
@@ -65,6 +68,9 @@ export function openFileStore(options: FileStoreOptions): FileStore {
   /** Settles when the writer has nothing left to do; it never rejects. */
   let writer: Promise<void> | null = null;
   let closed = false;
+  /** The loaded state is still in the temporary file, which the next save would overwrite. */
+  let hasDraft = false;
+  let isInFolder = false;
   let lastError: string | null = null;
   let wakeUp: (() => void) | null = null;
 
@@ -83,6 +89,20 @@ export function openFileStore(options: FileStoreOptions): FileStore {
       };
     });
 
+  const load = (): Uint8Array | null => {
+    const { bytes, isDraft } = readNewest(disk, path, isIntact);
+    hasDraft = isDraft;
+    return bytes;
+  };
+
+  const replace = async (bytes: Uint8Array): Promise<void> => {
+    if (hasDraft && disk.isFile(draftOf(path))) await replaceByDraft(path, null, disk);
+    hasDraft = false;
+    if (isIntact && isInFolder) await replaceByDraft(path, bytes, disk);
+    else await replaceFile(folder, name, bytes, disk);
+    isInFolder = true;
+  };
+
   const write = async () => {
     let retryMs = firstRetryMs;
     while (waiting !== null) {
@@ -90,7 +110,7 @@ export function openFileStore(options: FileStoreOptions): FileStore {
       waiting = null;
       const last = closed;
       try {
-        await replaceFile(folder, name, bytes, disk);
+        await replace(bytes);
         for (const saver of savers) saver.resolve();
         retryMs = firstRetryMs;
         reportError(null);
@@ -115,7 +135,7 @@ export function openFileStore(options: FileStoreOptions): FileStore {
 
   return {
     path,
-    load: () => loadFile(disk, path),
+    load,
     keepDamaged: () => disk.keepDamaged(path),
     save(bytes) {
       return new Promise((resolve, reject) => {
@@ -136,6 +156,21 @@ export function openFileStore(options: FileStoreOptions): FileStore {
       await writer;
     },
   };
+}
+
+/**
+ * The last save, which a power cut may have left in the temporary file. That never replaces a
+ * missing or damaged file, whose loss must be noticed. Throws a StoreError.
+ */
+export function readNewest(
+  disk: Disk,
+  path: string,
+  isIntact?: Validator,
+): { readonly bytes: Uint8Array | null; readonly isDraft: boolean } {
+  const draft = isIntact && disk.isFile(draftOf(path)) ? loadFile(disk, draftOf(path)) : null;
+  const bytes = loadFile(disk, path);
+  const isDraft = !!draft && !!bytes && isIntact!(draft) && isIntact!(bytes);
+  return { bytes: isDraft ? draft : bytes, isDraft };
 }
 
 function loadFile(disk: Disk, path: string): Uint8Array | null {

@@ -16,22 +16,38 @@ export async function replaceFile(
   files: FileLayer = systemFiles,
   mode = 0o600,
 ): Promise<void> {
-  const path = join(folder, name);
-  // 'w' truncates a temporary file that a crash left behind.
-  const file = await files.open(`${path}.tmp`, 'w', mode);
-  try {
-    await file.writeFile(bytes);
-    await file.sync();
-  } finally {
-    await file.close();
-  }
-  await files.rename(`${path}.tmp`, path);
+  await replaceByDraft(join(folder, name), bytes, files, mode);
   const directory = await files.open(folder, 'r');
   try {
     await directory.sync();
   } finally {
     await directory.close();
   }
+}
+
+export function draftOf(path: string): string {
+  return `${path}.tmp`;
+}
+
+/**
+ * Flushes the temporary file and renames it. A power cut may undo the renaming, but keeps the
+ * temporary file. Without `bytes`, the one that such a power cut has left is used.
+ */
+export async function replaceByDraft(
+  path: string,
+  bytes: Uint8Array | null,
+  files: FileLayer,
+  mode = 0o600,
+): Promise<void> {
+  // 'w' truncates a temporary file that a crash left behind.
+  const file = await files.open(draftOf(path), bytes ? 'w' : 'r+', mode);
+  try {
+    if (bytes) await file.writeFile(bytes);
+    await file.sync();
+  } finally {
+    await file.close();
+  }
+  await files.rename(draftOf(path), path);
 }
 
 /**

@@ -33,9 +33,6 @@ interface Save {
   done(): void;
 }
 
-/** The firmware flushes the file and then its folder. */
-const FLUSHES_PER_WRITE = 2;
-
 export class Disk {
   /** The number of the last save that was requested. */
   saveCount = 0;
@@ -62,6 +59,8 @@ export class Disk {
   private readonly schedule: Schedule;
   private readonly errors: string[] = [];
   private size = { bytes: 0, untilMs: 0 };
+  /** The firmware also flushes the folder, once after each start. */
+  private isFirstWrite = true;
   private written: Content | null = null;
   /** The saves that the running write covers, and those that wait for the next. */
   private writing: Save[] = [];
@@ -135,7 +134,8 @@ export class Disk {
         return;
       }
       this.written = content;
-      this.flushes += FLUSHES_PER_WRITE;
+      this.flushes += this.isFirstWrite ? 2 : 1;
+      this.isFirstWrite = false;
       this.bytesWritten += this.sizeOf(content);
       this.write();
       for (const save of saves) save.done();
@@ -190,6 +190,7 @@ export class Disk {
     this.writing = [];
     this.waiting = [];
     this.unsavedPadFile = null;
+    this.isFirstWrite = true;
     if (!torn || !write) return;
     const whole = bytesOf(write);
     this.bytes = whole.slice(0, whole.length >> 1);

@@ -159,6 +159,10 @@ export function decodeDurable(crypto: Crypto, bytes: Uint8Array): LoadedDurable 
     : checked;
 }
 
+export function isIntactState(crypto: Crypto, bytes: Uint8Array): boolean {
+  return decodeDurable(crypto, bytes).state === 'intact';
+}
+
 /** Like `Store`, but takes the state instead of its bytes. */
 export interface StateStore {
   save(durable: Durable): PromiseLike<void>;

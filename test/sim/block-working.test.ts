@@ -295,8 +295,7 @@ test('a controller writes its state three times in a turn', () => {
     run(5000);
     return disk.flushes;
   });
-  // Each write flushes the file and its folder.
-  expect(flushes[1]! - flushes[0]!).toBe(6);
+  expect(flushes[1]! - flushes[0]!).toBe(3);
 });
 
 test('a parked robot that restarts with its controller stays, and later leaves without an alarm', () => {

@@ -37,11 +37,11 @@ test.each(['controller', 'robots'] as const)(
   },
 );
 
-test('a day of Wi-Fi stalls costs each member fewer than 200 flushes', () => {
+test('a day of Wi-Fi stalls costs each member fewer than 100 flushes', () => {
   const { failure, disk } = lowSwarm({ radio: 'wifi', forMs: 24 * 60 * MINUTE_MS });
   expect(failure).toBeNull();
-  expect(disk.flushesPerDay).toBeGreaterThan(20);
-  expect(disk.flushesPerDay).toBeLessThan(200);
+  expect(disk.flushesPerDay).toBeGreaterThan(10);
+  expect(disk.flushesPerDay).toBeLessThan(100);
 });
 
 test.each(['lora-sf9', 'hc12'] as const)(

@@ -120,6 +120,7 @@ export class Machine {
     return {
       prepareFolder() {},
       exists: (path) => files.has(path),
+      isFile: (path) => files.has(path),
       read,
       keepDamaged: (path) => rename(path, `${path}.damaged`),
       rename: async (from, to) => void rename(from, to),

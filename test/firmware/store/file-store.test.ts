@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
@@ -105,6 +105,64 @@ describe('a save', () => {
     const [a, b] = ['r1', 'r2'].map((id) => open({ id }));
     await Promise.all([a!.save(bytes(1)), b!.save(bytes(2))]);
     expect([a!.load(), b!.load()]).toEqual([bytes(1), bytes(2)]);
+  });
+});
+
+describe('a state with a checksum', () => {
+  const isIntact = (state: Uint8Array) => state.length === stateOf(0).length;
+  const TORN = stateOf(2).slice(0, 100);
+  const leave = (state: Uint8Array | null, draft: Uint8Array) => {
+    mkdirSync(folder);
+    if (state) writeFileSync(join(folder, 'r1.state'), state);
+    writeFileSync(join(folder, 'r1.state.tmp'), draft);
+  };
+
+  test('takes one flush for each save after the first', async () => {
+    const { files, operations } = watchedFiles();
+    const store = open({ files, isIntact });
+    for (const number of [1, 2, 3]) await store.save(stateOf(number));
+    expect(operations.filter((operation) => operation.startsWith('sync'))).toEqual([
+      'sync r1.state.tmp',
+      'sync folder',
+      'sync r1.state.tmp',
+      'sync r1.state.tmp',
+    ]);
+    expect(readFileSync(store.path).equals(stateOf(3))).toBe(true);
+  });
+
+  test.each([
+    [
+      'is taken from the temporary file if its renaming was lost',
+      stateOf(1),
+      stateOf(2),
+      stateOf(2),
+    ],
+    ['ignores a torn temporary file', stateOf(1), TORN, stateOf(1)],
+    ['stays damaged despite a temporary file', TORN, stateOf(3), TORN],
+    ['stays missing despite a temporary file', null, stateOf(3), null],
+  ])('%s', (_, state, draft, expected) => {
+    leave(state, draft);
+    expect(open({ isIntact }).load()).toEqual(expected);
+  });
+
+  test('is not read from a device in place of the temporary file', () => {
+    mkdirSync(folder);
+    writeFileSync(join(folder, 'r1.state'), stateOf(1));
+    symlinkSync('/dev/full', join(folder, 'r1.state.tmp'));
+    expect(open({ isIntact }).load()).toEqual(stateOf(1));
+  });
+
+  test('that was loaded from the temporary file survives an interrupted save', async () => {
+    leave(stateOf(1), stateOf(2));
+    const { files } = watchedFiles((operation) => {
+      if (operation.startsWith('write')) throw diskError('EIO');
+    });
+    const store = open({ files, isIntact, onError });
+    store.load();
+    const saving = store.save(stateOf(3)).then(null, (error) => error);
+    await store.close();
+    expect(await saving).toBeInstanceOf(StoreError);
+    expect(open({ isIntact }).load()).toEqual(stateOf(2));
   });
 });
 
