@@ -324,7 +324,7 @@ export class Acceptor {
    */
   handleEnter(from: MemberIndex, boot: number, enter: Enter): void {
     const { saves } = this.context;
-    if (enter.released) this.release(from, enter.released);
+    if (enter.released) this.releaseBeforeGrant(from, enter.released);
     const refusal = this.refusalOf(from, boot, enter);
     const isSavedRenewal = !refusal && this.lease !== null && saves.mayOvertake(this.grantSave);
     if (saves.haveFailed && !isSavedRenewal) this.refuseWithoutDisk(from, enter);
@@ -601,6 +601,11 @@ export class Acceptor {
     }
     if (this.overheardLease && isSame(this.overheardLease.fence, fence)) this.overheardLease = null;
     this.record.clear((each) => isSame(each.fence, fence) && mayRelease(each));
+  }
+
+  /** A hand-over: the successor's grant will save the departure too. */
+  releaseBeforeGrant(from: MemberIndex, fence: Fence): void {
+    this.context.deferSaves(() => this.release(from, fence));
   }
 
   /** The lease is of an earlier incarnation, which may have left the body on the pad. */

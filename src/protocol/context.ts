@@ -124,6 +124,7 @@ export class Context {
    * callers use this to skip work.
    */
   news = 0;
+  private isDeferring = false;
   /** The outputs of the current step; null if there are none. */
   private outputs: Output[] | null = null;
   /** The roster after all committed changes; null while it is the configured one. */
@@ -298,6 +299,7 @@ export class Context {
   }
 
   output(output: Output): void {
+    if (output.do === 'send' && output.durable) this.saveDeferred();
     if (output.do === 'send' && output.air) this.noteFrame(null);
     if (this.outputs) this.outputs.push(output);
     else this.outputs = [output];
@@ -429,15 +431,35 @@ export class Context {
 
   /** `isIdentity`: HELLO and WELCOME depend on the change. */
   persist(change: Partial<Durable>, isIdentity = 'standing' in change || 'boot' in change): void {
-    this.saves.count();
-    if (isIdentity) this.identitySave = this.saves.newestSave;
     const { boot, epoch, votedFor } = this.durable;
     this.durable = { ...this.durable, ...change };
     const { durable } = this;
     this.assert(durable.boot >= boot && durable.epoch >= epoch, 'stored counters never decrease');
     const keepsVote = durable.epoch > epoch || votedFor === null || durable.votedFor === votedFor;
     this.assert(keepsVote, 'a vote never changes within its epoch');
-    this.output({ do: 'persist', durable: this.durable });
+    if (this.isDeferring && !isIdentity) {
+      if (!this.timers.has('save')) this.setTimer('save', this.now + this.roundMs);
+      return;
+    }
+    this.clearTimer('save');
+    this.saves.count();
+    if (isIdentity) this.identitySave = this.saves.newestSave;
+    this.output({ do: 'persist', durable });
+  }
+
+  /**
+   * Leaves the changes of `act` to the next save, which is expected within a round. No promise
+   * overtakes them (docs/protocol.md, "Saves in a hand-over").
+   */
+  deferSaves(act: () => void): void {
+    this.isDeferring = true;
+    act();
+    this.isDeferring = false;
+  }
+
+  saveDeferred(): void {
+    this.isDeferring = false;
+    if (this.timers.has('save')) this.persist({});
   }
 
   setTimer(name: ZoneTimer, atMs: number): void;

@@ -77,6 +77,7 @@ const ON_ZONE_TIMER: Readonly<Record<ZoneTimer, (layers: Layers) => void>> = {
     );
     if (layers.join.onHelloTimer(waits)) renewRequests(layers);
   },
+  save: ({ context }) => context.persist({}),
   introduce: ({ join }) => join.introduce(),
   welcome: ({ join, pads, forks }) => {
     join.onWelcomeTimer(pads.filter((pad) => pad.isInOwnUse).map(({ index }) => index));
@@ -505,6 +506,7 @@ export class Member {
   private stop(reason: string): void {
     const successor = this.successor();
     this.layers.context.clearTimer('present');
+    this.layers.context.saveDeferred();
     for (const { turn, index } of this.layers.pads) {
       // Peers would interpret a later frame as this robot's return.
       this.layers.context.clearTimer('exit', index);

@@ -184,7 +184,7 @@ export class Pad implements PadFacts {
         this.lastResort?.noteQueue(message.queue.map(({ robot }) => robot));
         turn.handleToken(message);
         if (message.to !== context.self) token.overhear(from, message);
-        if (message.released) acceptor?.release(from, message.released);
+        if (message.released) acceptor?.releaseBeforeGrant(from, message.released);
         return null;
       case 'hold':
         view.observe(message.fence, from);

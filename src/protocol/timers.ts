@@ -18,6 +18,8 @@ export type AnswerName =
   | 'recall';
 
 export type ZoneTimer =
+  // context.ts
+  | 'save'
   // join.ts
   | 'hello'
   | 'introduce'
