@@ -10,7 +10,6 @@ import {
   dockingsOf,
   isStray,
   type Notes,
-  notesOf,
   withNotes,
 } from './durable.ts';
 import { type Fence, isNewer, isSame, NO_FENCE } from './fence.ts';
@@ -67,7 +66,7 @@ export class AcceptorStore {
 
   /** The robot has docked here since, so its body is no longer where that entry left it. */
   isCovered(docking: Docking): boolean {
-    const last = notesOf(this.context.durable).lastDocked?.[this.pad]?.[docking.robot];
+    const last = this.context.notes.lastDocked?.[this.pad]?.[docking.robot];
     if (!last) return false;
     if (isStray(docking)) return docking.boot < last.boot;
     return docking.boot <= last.boot && isNewer(last.fence, docking.fence);
@@ -100,7 +99,7 @@ export class AcceptorStore {
     const { context, pad } = this;
     const before = this.counterpartOf(docking);
     if (before && isEqual(before, docking)) return null;
-    const { dockings, otherDockings, strays } = notesOf(context.durable);
+    const { dockings, otherDockings, strays } = context.notes;
     const kept = this.dockings.filter((each) => !this.replaces(docking, each));
     if (isStray(docking))
       return { strays: { ...strays, [pad]: [...kept.filter(isStray), docking] } };
@@ -149,7 +148,7 @@ export class AcceptorStore {
   }
 
   private withLastDocked({ robot, boot, fence }: Omit<DockedRecord, 'savedInBoot'>): Notes {
-    const { lastDocked } = notesOf(this.context.durable);
+    const { lastDocked } = this.context.notes;
     const visits = { ...lastDocked?.[this.pad], [robot]: { boot, fence } };
     return { lastDocked: { ...lastDocked, [this.pad]: visits } };
   }

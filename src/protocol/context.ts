@@ -5,7 +5,7 @@
 
 import { type RosterChange, rosterAfter } from './changes.ts';
 import { Congestion, type PeerFrame } from './congestion.ts';
-import { type Durable, notesOf } from './durable.ts';
+import { type Durable, type Notes, notesOf } from './durable.ts';
 import type { History } from './history.ts';
 import { isPadMessage, type Message, type MessageKind, type RosterState } from './message.ts';
 import { hasController, isAcceptor, robotsAccept } from './pad-guards.ts';
@@ -97,6 +97,8 @@ export class Context {
   identitySave = 0;
   readonly random: RandomState;
   durable: Durable;
+  /** `notesOf(durable)`, which every frame needs. */
+  notes: Notes;
   /** The highest known boot of each peer: a copy of `durable.peers` for fast per-frame lookup. */
   readonly boots: number[] = [];
   /** The member's monotonic clock at this step, in milliseconds. */
@@ -139,11 +141,11 @@ export class Context {
     this.congestion = new Congestion(self);
     this.stalls = new Stalls(timing);
     this.durable = durable;
+    this.notes = notesOf(durable);
     for (const [peer, { boot }] of Object.entries(durable.peers)) this.boots[Number(peer)] = boot;
     this.epochSeen = durable.epoch;
     this.random = { word: seed >>> 0 };
-    if (durable.changes || notesOf(durable).mandates)
-      this.setRoster(rosterAfter(roster, this.history));
+    if (durable.changes || this.notes.mandates) this.setRoster(rosterAfter(roster, this.history));
   }
 
   get self(): MemberIndex {
@@ -169,7 +171,7 @@ export class Context {
    * returns from the guard `hub` to `controller` only once its mandate has ended (mandate.ts).
    */
   setRoster(roster: Roster): void {
-    const { mandates } = notesOf(this.durable);
+    const { mandates } = this.notes;
     const pads = roster.pads.map((pad, index): PadEntry => {
       const { guard } = this.config.roster.pads[index]!;
       const isKept = guard === 'controller' && mandates?.[index] !== undefined;
@@ -434,6 +436,7 @@ export class Context {
     const { boot, epoch, votedFor } = this.durable;
     this.durable = { ...this.durable, ...change };
     const { durable } = this;
+    this.notes = notesOf(durable);
     this.assert(durable.boot >= boot && durable.epoch >= epoch, 'stored counters never decrease');
     const keepsVote = durable.epoch > epoch || votedFor === null || durable.votedFor === votedFor;
     this.assert(keepsVote, 'a vote never changes within its epoch');

@@ -181,7 +181,9 @@ export function notesOf({ notes, boot }: Durable): Notes {
 export function dockingsOf(durable: Durable, pad: PadIndex): Docking[] {
   const { dockings, otherDockings, strays } = notesOf(durable);
   const last = dockings?.[pad];
-  return [...(last ? [last] : []), ...(otherDockings?.[pad] ?? []), ...(strays?.[pad] ?? [])];
+  const first = last ? [last] : [];
+  if (!otherDockings && !strays) return first;
+  return first.concat(otherDockings?.[pad] ?? [], strays?.[pad] ?? []);
 }
 
 /** The stored notes after `change`, for a save in `savedInBoot`. */

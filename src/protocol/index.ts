@@ -70,6 +70,7 @@ export {
   type Message,
   type MessageKind,
   type PadKnowledge,
+  type PadMessage,
   type Refuse,
   type RefuseReason,
   type Request,

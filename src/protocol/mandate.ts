@@ -6,7 +6,7 @@
  * the pad closed, because the others cannot admit without that robot.
  */
 import type { Context } from './context.ts';
-import { notesOf, withNotes } from './durable.ts';
+import { withNotes } from './durable.ts';
 import { historyName } from './history.ts';
 import type { MandateNotice, Recall } from './message.ts';
 import { isJoint } from './pad-guards.ts';
@@ -45,7 +45,7 @@ export class Mandate {
 
   /** The name of the roster's history. Null if it is recalled or unknown, and undefined for none. */
   private get stored(): number | null | undefined {
-    return notesOf(this.context.durable).mandates?.[this.pad];
+    return this.context.notes.mandates?.[this.pad];
   }
 
   /** On the controller: robots may hold a mandate. On a robot: it has held one. */
@@ -160,7 +160,7 @@ export class Mandate {
   private store(history: number | null | undefined): void {
     if (history === this.stored) return;
     const { context, pad } = this;
-    const { [pad]: _, ...others } = notesOf(context.durable).mandates ?? {};
+    const { [pad]: _, ...others } = context.notes.mandates ?? {};
     const mandates = history === undefined ? others : { ...others, [pad]: history };
     const isEmpty = Object.keys(mandates).length === 0;
     context.persist(withNotes(context.durable, { mandates: isEmpty ? undefined : mandates }));

@@ -256,9 +256,11 @@ export class Member {
   /** The pad or its route is blocked, or it recently reported that it is unusable or did not answer. */
   isOutOfOrder(pad: PadIndex): boolean {
     const { context, pads } = this.layers;
-    const route = [pad, ...corridorsTo(context.roster, pad)];
-    if (route.some((each) => (pads[each]?.leftRobot ?? null) !== null)) return true;
-    return pads[pad]?.view.isOutOfOrder || this.isOccupied(pad);
+    const own = pads[pad];
+    if (own && (own.leftRobot !== null || own.view.isOutOfOrder)) return true;
+    for (const each of corridorsTo(context.roster, pad))
+      if ((pads[each]?.leftRobot ?? null) !== null) return true;
+    return this.isOccupied(pad);
   }
 
   /**
@@ -269,9 +271,9 @@ export class Member {
   robotToReport(pad: PadIndex): MemberIndex | null {
     const { context, pads, election, join } = this.layers;
     const { acceptor, view } = pads[pad]!;
+    if (!acceptor || view.docked) return null;
     const isController = !isRobot(context.roster, context.self);
-    if (!acceptor || view.docked || !(isController || isPassive(context.roster.pads[pad]!)))
-      return null;
+    if (!isController && !isPassive(context.roster.pads[pad]!)) return null;
     const { unaccounted } = acceptor;
     // A leader that claims a new epoch keeps reporting.
     const leads = election.leader?.member === context.self;

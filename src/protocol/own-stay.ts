@@ -3,7 +3,7 @@
  * statement that arrives late cannot clear a later one. removals.ts is the acceptor's side.
  */
 import type { Context } from './context.ts';
-import { notesOf, type Removal, type Stay, withNotes } from './durable.ts';
+import { type Removal, type Stay, withNotes } from './durable.ts';
 import { isNewer } from './fence.ts';
 import type { Moved, Whereabouts } from './message.ts';
 import type { Presence } from './presence.ts';
@@ -41,7 +41,7 @@ export class OwnStay {
     const { context } = this;
     const { id, robot } = removal;
     if (robot !== context.self) return null;
-    const { refuted, accepted } = notesOf(context.durable);
+    const { refuted, accepted } = context.notes;
     // The contacts may have opened since, with the robot still in the lane.
     if (refuted?.includes(id)) return this.answer(id, this.refutedBy);
     // The robot may have set out again, and lost power before it had stored that stay.
@@ -64,7 +64,7 @@ export class OwnStay {
   private refute(id: number, answer: Whereabouts['answer']): void {
     const { context, presence } = this;
     this.refutedBy = answer;
-    if (notesOf(context.durable).refuted?.includes(id)) return;
+    if (context.notes.refuted?.includes(id)) return;
     // An acceptor that has cleared the robot records it again. Each PRESENT may provoke a MOVED.
     if (presence.announced.pads.length > 0) presence.repeat();
     this.remember('refuted', id);
@@ -72,14 +72,14 @@ export class OwnStay {
 
   private remember(list: 'accepted' | 'refuted', id: number): void {
     const { context } = this;
-    const ids = notesOf(context.durable)[list] ?? [];
+    const ids = context.notes[list] ?? [];
     if (ids.includes(id)) return;
     context.persist(withNotes(context.durable, { [list]: [...ids, id].slice(-MAX_ANSWERED) }));
   }
 
   private isAboutThisStay({ boot, left, fence, sequence }: Removal): boolean {
-    const { durable, roster } = this.context;
-    const { stay } = notesOf(durable);
+    const { notes, roster } = this.context;
+    const { stay } = notes;
     if (!stay) return true;
     const { turn } = stay;
     if (stay.boot > boot) return false;

@@ -384,10 +384,9 @@ export class Pad implements PadFacts {
 
   get leftRobot(): MemberIndex | null {
     const { acceptor, context } = this;
-    return (
-      this.missing.find((robot) => robot !== context.self && robot !== acceptor?.lease?.robot) ??
-      null
-    );
+    for (const { robot } of this.missingDockings)
+      if (robot !== context.self && robot !== acceptor?.lease?.robot) return robot;
+    return null;
   }
 
   /** This robot has a lease for the pad, or may be on it without one. */

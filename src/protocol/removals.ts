@@ -4,7 +4,7 @@
  */
 import type { Acceptor } from './acceptor.ts';
 import type { Context } from './context.ts';
-import { isStray, notesOf, type Removal, withNotes } from './durable.ts';
+import { isStray, type Removal, withNotes } from './durable.ts';
 import { isNewer } from './fence.ts';
 import type { Join } from './join.ts';
 import {
@@ -69,7 +69,7 @@ export class Removals {
   }
 
   private get stored(): readonly Removal[] {
-    return notesOf(this.parts.context.durable).removals ?? NONE;
+    return this.parts.context.notes.removals ?? NONE;
   }
 
   /** A person states that they have moved `robot` off `pad`. */

@@ -153,6 +153,7 @@ export function robotCount({ robots, later = NO_ROBOTS }: Roster): number {
 }
 
 const NO_ROBOTS: readonly RobotEntry[] = [];
+const NO_PADS: readonly PadIndex[] = [];
 
 /** The roster index of a pad's controller. */
 export function controllerOf(roster: Roster, pad: PadIndex): MemberIndex {
@@ -202,7 +203,8 @@ export function padsInUse(roster: Roster): readonly PadIndex[] {
  * corridors in this order, which prevents deadlock (docs/protocol.md, "Admission").
  */
 export function corridorsTo({ pads }: Roster, pad: PadIndex | null): readonly PadIndex[] {
-  const through = pad === null ? null : (pads[pad]?.through ?? []);
+  const through = pad === null ? null : pads[pad]?.through;
+  if (through === undefined || through?.length === 0) return NO_PADS;
   return pads
     .flatMap(({ id, corridor, unlisted, out }, index) =>
       corridor && !unlisted && !out && (through === null || through.includes(id))

@@ -20,9 +20,8 @@ const TIE_MARGIN = 1 / 10;
 
 /** Returns null without offers. `visitMs` is the typical length of a visit, or null if unknown. */
 export function choosePad(offers: readonly PadOffer[], visitMs: number | null): PadIndex | null {
-  const costs = offers.map(
-    ({ ahead, wayMs }) => ahead + travelCost(visitMs, wayMs ?? meanTravelMs(offers)),
-  );
+  const meanMs = meanTravelMs(offers);
+  const costs = offers.map(({ ahead, wayMs }) => ahead + travelCost(visitMs, wayMs ?? meanMs));
   const minCost = Math.min(...costs);
   const best = offers.filter((_, index) => costs[index]! <= minCost + TIE_MARGIN);
   return best.sort((a, b) => b.weight - a.weight)[0]?.pad ?? null;
@@ -35,7 +34,7 @@ function travelCost(visitMs: number | null, wayMs: number): number {
 
 /** The mean of the known travel times, used for pads that the robot has not visited. */
 function meanTravelMs(offers: readonly PadOffer[]): number {
-  const known = offers.flatMap(({ wayMs }) => (wayMs === null ? [] : [wayMs]));
+  const known = offers.map(({ wayMs }) => wayMs).filter((wayMs) => wayMs !== null);
   return known.reduce((sum, wayMs) => sum + wayMs / known.length, 0);
 }
 

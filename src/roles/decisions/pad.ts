@@ -77,7 +77,8 @@ function rankOf({ health }: PadOutlook): number {
 }
 
 function healthiest(pads: readonly PadOutlook[]): readonly PadOutlook[] {
-  return pads.filter((pad) => pads.every((other) => rankOf(pad) <= rankOf(other)));
+  const best = Math.min(...pads.map(rankOf));
+  return pads.filter((pad) => rankOf(pad) === best);
 }
 
 /** A pad that has failed has the shortest queue, so it must not be chosen while another works. */

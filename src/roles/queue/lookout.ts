@@ -104,19 +104,19 @@ export class Lookout {
     for (const { index: pad, view } of this.member.pads) {
       const last = this.spells[pad];
       // The stay of a stranded robot says nothing about the length of a visit either.
-      const isIdle = view.use === 'standby' || this.member.isStrandedOn(pad);
-      const fence = isIdle ? null : (view.docked?.fence ?? view.inside);
-      const isDown = this.member.isOutOfOrder(pad) || this.member.isTurnedAway(pad);
-      const spare = isDown ? 'down' : (view.use ?? 'free');
+      const { use, docked } = view;
+      const isIdle = use === 'standby' || this.member.isStrandedOn(pad);
+      const fence = isIdle ? null : (docked?.fence ?? view.inside);
+      const spare = fence ? null : this.isDown(pad) ? 'down' : (use ?? 'free');
       const isOver = fence ? !last?.fence || !isSame(last.fence, fence) : last?.spare !== spare;
       // Only a longer lease shows that a robot has docked.
-      const hasDocked = view.docked !== null || dockedLeaseOf(timing) <= timing.leaseMs;
-      if (!isOver && hasDocked) this.spells[pad] = { ...last!, hasDocked };
+      const hasDocked = docked !== null || dockedLeaseOf(timing) <= timing.leaseMs;
+      if (!isOver && hasDocked && !last!.hasDocked) this.spells[pad] = { ...last!, hasDocked };
       if (!isOver) continue;
       // A failed approach says nothing about the length of a visit.
       if (last?.fence && last.hasDocked && this.isReal(nowMs - last.sinceMs))
         this.turns = addDuration(this.turns, nowMs - last.sinceMs);
-      this.spells[pad] = { fence, spare: fence ? null : spare, hasDocked, sinceMs: nowMs };
+      this.spells[pad] = { fence, spare, hasDocked, sinceMs: nowMs };
     }
   }
 
@@ -128,14 +128,23 @@ export class Lookout {
   /** From when an outlook may change without news. */
   staleAtMs(nowMs: number): number {
     const { member, failures } = this;
+    const ahead = (endMs?: number | null): number =>
+      endMs != null && endMs > nowMs ? endMs : NEVER;
     let atMs = NEVER;
     for (const { index: pad, view } of member.pads) {
-      if (member.isOutOfOrder(pad) || member.isTurnedAway(pad)) return nowMs;
-      const backOff = failures.backOff(pad, nowMs);
-      for (const endMs of [view.docked?.untilMs, failures.suspectUntilMs(pad), backOff?.untilMs])
-        if (endMs != null && endMs > nowMs) atMs = Math.min(atMs, endMs);
+      if (this.isDown(pad)) return nowMs;
+      atMs = Math.min(
+        atMs,
+        ahead(view.docked?.untilMs),
+        ahead(failures.suspectUntilMs(pad)),
+        ahead(failures.backOff(pad, nowMs)?.untilMs),
+      );
     }
     return atMs;
+  }
+
+  private isDown(pad: PadIndex): boolean {
+    return this.member.isOutOfOrder(pad) || this.member.isTurnedAway(pad);
   }
 
   private isReal(visitMs: number): boolean {

@@ -28,6 +28,7 @@ import {
   memberCount,
   type PadFacts,
   type PadIndex,
+  type PadMessage,
   type Queue,
   type QueueEntry,
   requestNumber,
@@ -88,6 +89,11 @@ class PadQueue {
   constructor(timeoutMs: number, maxOvertakes: number) {
     this.timeoutMs = timeoutMs;
     this.maxOvertakes = maxOvertakes;
+  }
+
+  /** `hasChanged` is false before this time, unless a frame changes the queue. */
+  get unchangedUntilMs(): number {
+    return this.sorted === null ? -NEVER : this.completeUntilMs;
   }
 
   /** Also true once a waiter has timed out. */
@@ -277,6 +283,10 @@ export class OverheardQueues {
   private readonly member: Member;
   private readonly queues: readonly PadQueue[];
   private readonly boots: number[] = [];
+  /** No queue changes before this time. Most frames change none, and then none needs to be read. */
+  private unchangedUntilMs = -NEVER;
+  /** By robot: it is known to be done at every pad, so its renewals change nothing. */
+  private isServed: boolean[] = [];
 
   constructor(member: Member, { timing, roster, maxOvertakes }: MemberConfig) {
     const { beatMs, idleFactor, staggerMs } = timing;
@@ -290,7 +300,10 @@ export class OverheardQueues {
   heard({ from, boot, message }: MemberInput & { type: 'message' }, nowMs: number): void {
     if (from === this.member.facts.self) return;
     const known = this.boots[from] ?? boot;
-    if (boot > known) for (const queue of this.queues) queue.markDone(from);
+    if (boot > known) {
+      for (const queue of this.queues) queue.markDone(from);
+      this.unchangedUntilMs = -NEVER;
+    }
     this.boots[from] = Math.max(boot, known);
     const { kind } = message;
     if (kind === 'beat') return;
@@ -307,35 +320,65 @@ export class OverheardQueues {
 
   /** Whether a queue has changed since it was last read. */
   hasChanged(nowMs: number): boolean {
-    for (const queue of this.queues) if (queue.hasChanged(nowMs)) return true;
+    if (nowMs < this.unchangedUntilMs) return false;
+    if (this.queues.some((queue) => queue.hasChanged(nowMs))) return true;
+    this.unchangedUntilMs = Math.min(...this.queues.map((queue) => queue.unchangedUntilMs));
     return false;
   }
 
   /** The robots that wait for the pad, next first. */
   at(pad: PadIndex, nowMs: number): readonly Listed[] {
     const { roster } = this.member.facts;
-    return this.queues[pad]!.robots(nowMs).filter(({ robot }) => isRobotMember(roster, robot));
+    const queue = this.queues[pad]!;
+    const robots = queue.robots(nowMs);
+    this.unchangedUntilMs = Math.min(this.unchangedUntilMs, queue.unchangedUntilMs);
+    const isMember = ({ robot }: Listed): boolean => isRobotMember(roster, robot);
+    return robots.every(isMember) ? robots : robots.filter(isMember);
   }
 
   private observe(from: MemberIndex, message: Message, nowMs: number): void {
-    if (message.kind === 'waiting') this.noteWaiting(from, message.pads, nowMs);
-    if (!isPadMessage(message)) return;
+    if (!isPadMessage(message)) {
+      if (message.kind === 'waiting') this.noteWaiting(from, message.pads, nowMs);
+      return;
+    }
     const queue = this.queues[message.pad];
     if (!queue) return;
+    const { kind } = message;
+    if (kind === 'admit') this.noteAdmit(from, message, nowMs);
+    else if (kind === 'exit') queue.noteExit(from, message.fence, nowMs);
+    else if (kind === 'enter' && message.isDocked) this.noteServed(from, message.pad);
+    else this.noteWaiters(queue, from, message, nowMs);
+    this.unchangedUntilMs = Math.min(this.unchangedUntilMs, queue.unchangedUntilMs);
+  }
+
+  /** The frames that may add robots to a queue. */
+  private noteWaiters(
+    queue: PadQueue,
+    from: MemberIndex,
+    message: PadMessage,
+    nowMs: number,
+  ): void {
     const { view } = this.member.pads[message.pad]!;
-    if (message.kind === 'request') queue.noteRequest(from, message.urgency, NEVER, nowMs);
-    else if (message.kind === 'admit') this.noteAdmit(from, message, nowMs);
-    else if (message.kind === 'exit') queue.noteExit(from, message.fence, nowMs);
-    else if (message.kind === 'enter' && message.isDocked) this.noteServed(from, message.pad);
-    else if (!('fence' in message) || compareFences(message.fence, view.fence) < 0) return;
-    else if (message.kind === 'token') queue.noteToken(message, view.heard, nowMs);
-    else if (message.kind === 'hold') queue.noteHold(from, message, nowMs);
-    else if (message.kind === 'enter') queue.noteEnter(from, message, nowMs);
+    const { kind } = message;
+    this.isServed[from] = false;
+    if (kind === 'request') queue.noteRequest(from, message.urgency, NEVER, nowMs);
+    else if (kind !== 'token' && kind !== 'hold' && kind !== 'enter') return;
+    else if (compareFences(message.fence, view.fence) < 0) return;
+    else if (kind === 'enter') queue.noteEnter(from, message, nowMs);
+    else if (kind === 'hold') {
+      for (const robot of message.asking) this.isServed[robot] = false;
+      queue.noteHold(from, message, nowMs);
+    } else {
+      this.isServed = [];
+      queue.noteToken(message, view.heard, nowMs);
+    }
   }
 
   private noteWaiting(robot: MemberIndex, pads: readonly PadIndex[], nowMs: number): void {
     const { facts } = this.member;
     const silentAtMs = nowMs + MISSED * waitingIntervalMs(facts);
+    this.isServed[robot] = false;
+    this.unchangedUntilMs = -NEVER;
     this.queues.forEach((queue, pad) => {
       if (pads.includes(pad)) queue.noteRequest(robot, 0, silentAtMs, nowMs);
       else queue.markDone(robot);
@@ -353,9 +396,12 @@ export class OverheardQueues {
   /** A robot that gets one pad withdraws from the others. Corridors are requested separately. */
   private noteServed(robot: MemberIndex, pad: PadIndex): void {
     const { roster } = this.member.facts;
-    this.queues[pad]!.markDone(robot);
-    if (isCorridor(roster, pad)) return;
-    for (let other = 0; other < this.queues.length; other += 1)
-      if (!isCorridor(roster, other)) this.queues[other]!.markDone(robot);
+    if (isCorridor(roster, pad)) this.queues[pad]!.markDone(robot);
+    else if (!this.isServed[robot]) {
+      this.isServed[robot] = true;
+      this.unchangedUntilMs = -NEVER;
+      for (let other = 0; other < this.queues.length; other += 1)
+        if (!isCorridor(roster, other)) this.queues[other]!.markDone(robot);
+    }
   }
 }

@@ -73,6 +73,7 @@ export class PadFailures {
   }
 
   backOff(pad: PadIndex, nowMs: number): PadOutlook['backOff'] {
+    if (this.failures.size === 0) return null;
     const { times = 0, untilMs: ownMs = nowMs } = this.failures.get(pad) ?? {};
     const untilMs = Math.max(ownMs, this.failures.get(EVERY_PAD)?.untilMs ?? nowMs);
     return nowMs < untilMs ? { times, untilMs } : null;

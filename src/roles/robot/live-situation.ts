@@ -51,6 +51,8 @@ export class LiveSituation implements Situation {
   private overrides: LevelOverrides | null = null;
   private outageSinceMs: number | null = null;
   private outlooks: readonly PadOutlook[] | null = null;
+  /** Those outlooks whose pads the robot can use. */
+  private usable: readonly PadOutlook[] | null = null;
   private readonly parts: Parts;
 
   constructor(parts: Parts, settings: ChargingSettings) {
@@ -112,9 +114,12 @@ export class LiveSituation implements Situation {
   }
 
   get pads(): readonly PadOutlook[] {
+    if (this.usable) return this.usable;
     const { roster } = this.parts.member.facts;
     const { pads } = this.levels;
-    return this.all.filter(({ pad }) => !isCorridor(roster, pad) && (pads?.includes(pad) ?? true));
+    const fits = (pad: PadIndex): boolean => pads?.includes(pad) ?? true;
+    this.usable = this.all.filter(({ pad }) => !isCorridor(roster, pad) && fits(pad));
+    return this.usable;
   }
 
   private get all(): readonly PadOutlook[] {
@@ -142,6 +147,7 @@ export class LiveSituation implements Situation {
   /** Something that the outlooks depend on may have changed. */
   outdate(): void {
     this.outlooks = null;
+    this.usable = null;
   }
 
   noteNews(): void {
@@ -175,6 +181,7 @@ export class LiveSituation implements Situation {
   configure(settings: ChargingSettings): void {
     const live = Object.fromEntries(LIVE_SETTINGS.map((name) => [name, settings[name]]));
     this.levels = withReserve({ ...this.levels, ...live });
+    this.usable = null;
     this.override(this.overrides);
   }
 
