@@ -77,6 +77,8 @@ export interface BrokerLinkOptions {
   readonly will?: Will | (() => Will);
   /** Messages are dropped while more than this waits in the socket. */
   readonly backlogBytes: number;
+  /** Writes all messages of one step together after it, so that they delay none of its frames. */
+  readonly joinsWrites?: boolean;
   /**
    * Collects incoming messages for this long and delivers them together. At hundreds of messages a
    * second, that takes much less CPU time than handling each one after its own wake-up.
@@ -220,7 +222,7 @@ class ReconnectingLink implements BrokerLink {
 
   private connect(at: BrokerAddress, open: OpenClient): void {
     const { options, refusals, target } = this;
-    const { timing = {}, clientName, backlogBytes } = options;
+    const { timing = {}, clientName, backlogBytes, joinsWrites } = options;
     const ca = readAuthority(isSecure(at) ? target.credentials.caFile : null);
     if (typeof ca === 'string') {
       this.retry(at, open);
@@ -247,7 +249,13 @@ class ReconnectingLink implements BrokerLink {
       isAccepted: false,
       upSinceMs: null,
       over: false,
-      outbox: new Outbox({ client, refusals, backlogBytes, onNew: (sent) => drops?.sent(sent) }),
+      outbox: new Outbox({
+        client,
+        refusals,
+        backlogBytes,
+        joinsWrites,
+        onNew: (sent) => drops?.sent(sent),
+      }),
       subscriber: new Subscriber(client, refusals, options.retainedTopics ?? []),
     };
     this.connection = mine;

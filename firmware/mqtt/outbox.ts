@@ -27,6 +27,7 @@ interface OutboxOptions {
   readonly client: MqttClient;
   readonly refusals: Refusals;
   readonly backlogBytes: number;
+  readonly joinsWrites?: boolean | undefined;
   /** Called after a new message has been written. */
   onNew(message: OutgoingMessage): void;
 }
@@ -143,7 +144,11 @@ export class Outbox {
   }
 
   private write({ topic, payload, qos, retain }: OutgoingMessage, topicBytes?: Uint8Array): void {
-    const { client } = this.options;
+    const { client, joinsWrites } = this.options;
+    if (joinsWrites && !client.stream.writableCorked) {
+      client.stream.cork();
+      process.nextTick(() => client.stream.uncork());
+    }
     // A missing acknowledgement means that the connection ended, which the link reports.
     if (qos === 1) client.publish(topic, Buffer.from(payload), { qos, retain }, () => {});
     else client.stream.write(publishPacket(topicBytes ?? utf8.encode(topic), payload, retain));

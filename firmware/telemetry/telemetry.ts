@@ -147,6 +147,7 @@ export function createTelemetry(options: TelemetryOptions): Telemetry {
     ],
     will: { topic: availability, payload: 'offline' },
     backlogBytes: BACKLOG_BYTES,
+    joinsWrites: true,
     timing,
     probeTopic: options.probeTopic,
     onWarning: (message) => log.warn(`telemetry: ${message}`),

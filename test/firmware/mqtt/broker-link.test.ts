@@ -120,6 +120,17 @@ test('a frame is on its way when send returns', async () => {
   expect((write.mock.contexts[0] as Socket).writableLength).toBe(0);
 });
 
+test('a link that joins its writes sends the messages of one step together, after that step', async () => {
+  const broker = await QuirkyBroker.start({ stalls: true });
+  const link = linkTo(broker.url, { joinsWrites: true });
+  await until('up', () => link.told.includes('up'));
+  const writev = vi.spyOn(Socket.prototype, '_writev');
+  for (const text of ['one', 'two']) link.publish(utf8('t'), utf8(text), false);
+  expect(writev).not.toHaveBeenCalled();
+  await new Promise(process.nextTick);
+  expect(writev.mock.calls.map(([chunks]) => chunks.length)).toEqual([2]);
+});
+
 test('ignores messages that it has not subscribed to', async () => {
   const broker = await QuirkyBroker.start({ stalls: true });
   const station = radioOn(broker.url);
