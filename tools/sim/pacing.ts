@@ -9,13 +9,17 @@ import { renewAfterMs, robotsAccept } from '../../src/protocol/index.ts';
 import { RADIO_PROFILES } from '../../src/radio/profiles.ts';
 import { withDockedLease } from '../../src/radio/timing.ts';
 
-/** Costs are in deliveries of a frame, each of which takes about a microsecond. */
-const MAX_EXACT_COST = 20_000_000;
-const PACED_COST = 6_000_000;
+/** Costs are in deliveries of a frame. Stalls act through the heartbeats, so they justify more. */
+const COSTS = {
+  calm: { maxExact: 5_000_000, paced: 1_000_000 },
+  stalls: { maxExact: 20_000_000, paced: 6_000_000 },
+} as const;
 const SEND_COST = 16;
 const PACED_BEATS_MS = [1000, 2000, 5000, 10_000, 20_000, 30_000];
 const ROUGH_BEAT_MS = 60_000;
 const BEATS_PER_LEASE = 5;
+/** A docked robot then renews after eight beats, which is still four times as often as by default. */
+const BEATS_PER_DOCKED_LEASE = 144;
 
 /**
  * A large run with slower heartbeats, and the statement of that change. Null if the run is small,
@@ -28,14 +32,17 @@ export function paced(scenario: Scenario): { scenario: Scenario; assumption: str
   // A stall of the robot may be followed by one of its pad.
   const spareMs = timing.leaseMs - renewAfterMs(timing.leaseMs, timing) - leaveMs;
   const isTight = stalls !== null && 2 * stalls.maxMs > spareMs;
-  if (faults.length > 0 || isShared || isTight || costOf(scenario) <= MAX_EXACT_COST) return null;
+  const costs = stalls ? COSTS.stalls : COSTS.calm;
+  if (faults.length > 0 || isShared || isTight || costOf(scenario) <= costs.maxExact) return null;
   const choices = PACED_BEATS_MS.filter((ms) => ms > timing.beatMs).map((ms) =>
-    withBeat(scenario, ms),
+    withRareRenewals(withBeat(scenario, ms)),
   );
-  const slowed = choices.find((choice) => costOf(choice) <= PACED_COST) ?? choices.at(-1);
+  const slowed = choices.find((choice) => costOf(choice) <= costs.paced) ?? choices.at(-1);
   if (!slowed) return null;
-  const { beatMs, leaseMs } = timingNumbers(slowed);
-  const lease = leaseMs === timing.leaseMs ? '' : ` and leases last ${formatDuration(leaseMs)}`;
+  const { beatMs, leaseMs, dockedLeaseMs } = timingNumbers(slowed);
+  const isLonger =
+    leaseMs !== timing.leaseMs || dockedLeaseMs !== withDockedLease(timing).dockedLeaseMs;
+  const lease = isLonger ? ' and leases last longer' : '';
   return {
     scenario: slowed,
     assumption:
@@ -76,6 +83,14 @@ export function rough(scenario: Scenario): Scenario {
     ...calm,
     anonymous: scenario.anonymous && !scenario.roster,
   };
+}
+
+/** A new pad waits one docked lease for each robot that is absent, so then the lease stays. */
+function withRareRenewals(scenario: Scenario): Scenario {
+  if (scenario.anonymous || scenario.late + scenario.visitors > 0) return scenario;
+  const timing = withDockedLease(timingNumbers(scenario));
+  const dockedLeaseMs = Math.max(timing.dockedLeaseMs, BEATS_PER_DOCKED_LEASE * timing.beatMs);
+  return { ...scenario, timing: { ...timing, dockedLeaseMs } };
 }
 
 function withBeat(scenario: Scenario, beatMs: number): Scenario {

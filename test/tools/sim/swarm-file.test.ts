@@ -197,6 +197,19 @@ describe('timing and links', () => {
   });
 });
 
+test('a day of a new swarm takes few events, and ends as it does with the exact timing', async () => {
+  expect((await roost('init day --robots 3 --board program')).code).toBe(0);
+  const dayOf = (flags: ScenarioFlags) => {
+    const { scenario } = planOf(null, { config: join(folder, 'day/swarm.yaml'), ...flags });
+    const task = { scenario, given: null, commit: null, command: '' };
+    return runPart(task, 1, null).result;
+  };
+  const [paced, exact] = [dayOf({}), dayOf({ set: ['timing.beatMs=300'] })];
+  expect(paced.eventCount).toBeLessThan(35_000);
+  expect(exact.eventCount).toBeLessThan(320_000);
+  expect(paced.outcomes).toEqual(exact.outcomes);
+});
+
 describe('robots', () => {
   test.each([{}, { requestBelow: 20, chargeTo: 60 }])(
     '--work and --charge are those of a full battery, with the levels %j',
