@@ -17,6 +17,7 @@ const QUICK = { retryDelay: 10, retryJitter: 10 };
 
 const OPEN: Readonly<Record<string, (id: string, address: string) => Promise<Lock>>> = {
   roost: async (id, file) => (await import('./roost.ts')).openRoost(id, file),
+  'roost-card': (id, file) => import('./slow-card.ts').then(() => OPEN.roost!(id, file)),
   redlock: async (_id, urls) => (await import('./redlock.ts')).openRedlock(urls.split(',')),
   'redlock-quick': async (_id, urls) =>
     (await import('./redlock.ts')).openRedlock(urls.split(','), QUICK),

@@ -3,9 +3,10 @@
  * default settings unless a comment says otherwise.
  */
 
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { run } from '../../integration/processes/run.ts';
 import { Swarm } from '../../integration/processes/swarm.ts';
 import { freePort } from '../../support/free-port.ts';
@@ -24,19 +25,31 @@ export interface Servers {
 /** A JVM needs seconds on a busy machine. */
 const START_WITHIN_MS = 30_000;
 const HOST = '127.0.0.1';
+const MAIN = join(import.meta.dirname, '../../../bin/main.ts');
 
-/** A broker and the controller of one pad, for robots r1 to `r<robots>`. */
-export async function startRoost(robots: number): Promise<Servers> {
-  const swarm = new Swarm({ name: 'locks', speed: 6000, robots }, await startMosquitto());
-  swarm.start('p1');
-  return {
-    address: swarm.file,
-    ports: [swarm.broker.port],
-    dispose: () => swarm.dispose(),
+/**
+ * A broker and the pad's controller, with the swarm file of `roost init`, which sends frames and
+ * telemetry over MQTT. The controller first imports the modules in `imports`.
+ */
+export async function startRoost(robots: number, ...imports: string[]): Promise<Servers> {
+  const broker = await startMosquitto();
+  const folder = mkdtempSync(join(tmpdir(), 'roost-locks-'));
+  const file = join(folder, 'site/swarm.yaml');
+  execFileSync(process.execPath, [MAIN, 'init', dirname(file), '--robots', `${robots}`], {
+    stdio: 'ignore',
+  });
+  writeFileSync(file, readFileSync(file, 'utf8').replaceAll('mqtt://localhost:1883', broker.url));
+  const flags = imports.map((path) => `--import=${path}`);
+  const pad = run('p1', [process.execPath, ...flags, MAIN, 'pad', 'p1', '-c', file, '--log=warn']);
+  const dispose = async () => {
+    pad.signal('SIGKILL');
+    await Promise.all([pad.ended, broker.dispose()]);
+    rmSync(folder, { recursive: true, force: true });
   };
+  return { address: file, ports: [broker.port], dispose };
 }
 
-/** The same without a broker. */
+/** The controller of one pad, without a broker and without telemetry. */
 export async function startRoostOverUdp(robots: number): Promise<Servers> {
   const swarm = new Swarm(
     { name: 'locks', speed: 6000, robots, radio: await udpRadioOf(robots) },

@@ -1,5 +1,6 @@
 /** The compared systems, Roost first. Each is started as its documentation recommends. */
 
+import { join } from 'node:path';
 import { CLIENTS } from './measure.ts';
 import {
   type Servers,
@@ -21,7 +22,16 @@ export interface System {
 
 /** Redlock's page wants five masters; what one alone costs says what they do. */
 export const SYSTEMS: readonly System[] = [
-  { name: 'Roost, MQTT', client: 'roost', start: () => startRoost(CLIENTS), waitsForHolder: true },
+  { name: 'Roost', client: 'roost', start: () => startRoost(CLIENTS), waitsForHolder: true },
+  // Like a swarm, these survive the failure of one computer.
+  { name: '3 etcd', client: 'etcd', start: () => startEtcd(3) },
+  { name: '3 ZooKeeper', client: 'zookeeper', start: () => startZookeeper(3) },
+  {
+    name: 'Roost, slow card',
+    client: 'roost-card',
+    start: () => startRoost(CLIENTS, join(import.meta.dirname, 'slow-card.ts')),
+    waitsForHolder: true,
+  },
   {
     name: 'Roost, UDP',
     client: 'roost',
@@ -33,7 +43,4 @@ export const SYSTEMS: readonly System[] = [
   { name: 'single Redis, fast retry', client: 'redlock-quick', start: () => startRedis(1) },
   { name: 'etcd', client: 'etcd', start: () => startEtcd(1) },
   { name: 'ZooKeeper', client: 'zookeeper', start: () => startZookeeper(1) },
-  // In production, etcd and ZooKeeper have three servers or more.
-  { name: '3 etcd', client: 'etcd', start: () => startEtcd(3) },
-  { name: '3 ZooKeeper', client: 'zookeeper', start: () => startZookeeper(3) },
 ];
