@@ -14,6 +14,7 @@ import {
 import { USUAL_PACE } from '../../src/roles/index.ts';
 import { type Battery, taperFactor } from '../world/battery-kinds.ts';
 import type { Bodies } from '../world/swarm-options.ts';
+import { fixedPoint } from './fixed-point.ts';
 import { type Outlook, outlookOf } from './queue.ts';
 
 /** The battery and travel figures of a robot. */
@@ -88,7 +89,7 @@ export function planOf(robots: number, pads: number, profile: DutyProfile): Plan
     ...choice,
     mostRobots: last(pads, MAX_ROBOTS, (more) => tried(more, pads).isEnough),
     fewestPads: fewest(robots, (some) => tried(robots, some).isEnough),
-    onePadMore: pads < MAX_PADS ? tried(robots, pads + 1) : null,
+    onePadMore: pads < MAX_PADS ? { ...tried(robots, pads + 1) } : null,
     ...(profile.schedule && {
       windows: profile.schedule.map((window) => windowOutlookOf(robots, pads, profile, window)),
     }),
@@ -116,23 +117,26 @@ export function workLimitOf(robots: number, pads: number, profile: DutyProfile):
 /** The mean over the working hours, with each period of the schedule in its steady state. */
 function choiceOf(robots: number, pads: number, profile: DutyProfile): Choice {
   const periods = periodsOf(profile).map(({ levels, share }) => ({
-    ...steadyState(robots, pads, levels).outlook,
+    outlook: steadyState(robots, pads, levels).outlook,
     share,
     spare: sparePower(robots, pads, levels),
   }));
-  const mean = (key: keyof Outlook | 'spare'): number =>
-    periods.reduce((sum, period) => sum + period.share * period[key], 0);
+  const mean = (key: keyof Outlook): number =>
+    periods.reduce((sum, { share, outlook }) => sum + share * outlook[key], 0);
+  const spare = periods.reduce((sum, period) => sum + period.share * period.spare, 0);
   const workLimit = workLimitOf(robots, pads, profile);
   return {
     pads,
     workLimit,
     waitMs: mean('waitMs'),
-    longWaitMs: Math.max(...periods.map(({ longWaitMs }) => longWaitMs)),
+    get longWaitMs() {
+      return Math.max(...periods.map(({ outlook }) => outlook.longWaitMs));
+    },
     busyShare: mean('busyShare'),
     // The queue model assumes that waiting costs no charge.
     workShare: Math.min(mean('workShare'), workLimit),
     waitShare: mean('waitShare'),
-    isEnough: mean('waitShare') <= MAX_WAIT_SHARE && mean('spare') >= 0,
+    isEnough: mean('waitShare') <= MAX_WAIT_SHARE && spare >= 0,
   };
 }
 
@@ -182,8 +186,8 @@ function withOverrides(profile: DutyProfile, overrides: LevelOverrides | null): 
   return { ...profile, topUpBelow: Math.min(topUpBelow, top - 1), chargeTo: top, chargeMs };
 }
 
-/** Bisection steps for the docking level: precise to a tenth of a point. */
-const HALVINGS = 9;
+/** The search for the docking level is precise to a tenth of a point. */
+const LEVEL_STEPS = 512;
 
 /**
  * A robot that tops up joins the queue at `topUpBelow`, and works until its turn or until
@@ -197,23 +201,23 @@ function steadyState(
   const { batteryMs, chargeMs, wayMs, requestBelow, chargeTo, topUpBelow = 0 } = profile;
   const queuesAt = Math.max(requestBelow, topUpBelow);
   const visitMsAt = (percent: number): number => ((chargeTo - percent) / 100) * chargeMs + wayMs;
+  const outlooks = new Map<number, Outlook>();
   const outlookAt = (percent: number): Outlook =>
-    outlookOf({
-      robots,
-      pads,
-      visitMs: visitMsAt(percent),
-      workMs: ((chargeTo - queuesAt) / 100) * batteryMs,
-      slackMs: ((queuesAt - requestBelow) / 100) * batteryMs,
-    });
-  let [low, high] = [requestBelow, queuesAt];
-  for (let halving = 0; halving < HALVINGS && low < high; halving += 1) {
-    const middle = (low + high) / 2;
-    const { workShare, busyShare } = outlookAt(middle);
-    const cycleMs = (visitMsAt(middle) * robots) / pads / busyShare;
-    if (chargeTo - (100 * workShare * cycleMs) / batteryMs > middle) low = middle;
-    else high = middle;
-  }
-  return { outlook: outlookAt(high), dockPercent: high };
+    outlooks.getOrInsertComputed(percent, () =>
+      outlookOf({
+        robots,
+        pads,
+        visitMs: visitMsAt(percent),
+        workMs: ((chargeTo - queuesAt) / 100) * batteryMs,
+        slackMs: ((queuesAt - requestBelow) / 100) * batteryMs,
+      }),
+    );
+  const dockPercent = fixedPoint(requestBelow, queuesAt, LEVEL_STEPS, (percent) => {
+    const { workShare, busyShare } = outlookAt(percent);
+    const cycleMs = (visitMsAt(percent) * robots) / pads / busyShare;
+    return chargeTo - (100 * workShare * cycleMs) / batteryMs;
+  });
+  return { outlook: outlookAt(dockPercent), dockPercent };
 }
 
 /** The fleet's mean battery level before a window of the schedule, and at its end. */

@@ -7,6 +7,8 @@
  * and predicts two to three times the waits.
  */
 
+import { fixedPoint } from './fixed-point.ts';
+
 export interface Fleet {
   readonly robots: number;
   readonly pads: number;
@@ -32,10 +34,12 @@ export interface Outlook {
 const RARE = 1 / 100;
 /** Integration steps per visit. */
 const STEPS = 4;
-/** Bisection steps: precise to a thousandth of a visit, even in a long queue. */
+/** The search for a wait is precise to a thousandth of a visit, even in a long queue. */
 const HALVINGS = 20;
 /** Smaller probabilities are ignored. */
 const NEVER = 1e-9;
+/** The tail of a distribution ends here, so that all omitted terms together stay below `NEVER`. */
+const NEGLIGIBLE = 1e-14;
 
 export function outlookOf({ robots, pads, workMs, visitMs, slackMs = 0 }: Fleet): Outlook {
   const others = robots - 1;
@@ -52,20 +56,25 @@ export function outlookOf({ robots, pads, workMs, visitMs, slackMs = 0 }: Fleet)
     }
     return sum / STEPS;
   };
+  const randomWaits = new Map<number, number>();
+  const randomWait = (wait: number): number =>
+    randomWaits.getOrInsertComputed(wait, () => waitIn(apart + wait));
   // Find the fixed point: longer cycles shorten the queue, and a longer queue lengthens the cycles.
   // The pads' capacity gives a lower bound.
   const min = Math.max(0, robots / pads - apart);
-  const isLonger = (tried: number): boolean => waitIn(apart + tried) > tried;
-  const wait = isLonger(min) ? bisect(min, max, isLonger) : min;
+  const wait = randomWait(min) > min ? fixedPoint(min, max, 2 ** HALVINGS, randomWait) : min;
   const round = apart + wait;
-  const long = bisect(0, max, (tried) => waitsLonger(tried, others, pads, round) > RARE);
   // When the pads are saturated, every robot waits this much on top of the random part.
-  const backlog = Math.max(0, wait - waitIn(round));
+  const backlog = Math.max(0, wait - randomWait(wait));
   const slack = slackMs / visitMs;
   const lost = slack <= backlog ? wait - slack : waitIn(round, slack - backlog);
   return {
     waitMs: lost * visitMs,
-    longWaitMs: Math.max(0, long + backlog - slack) * visitMs,
+    // Computed on demand, because the searches of a plan never read it.
+    get longWaitMs() {
+      const long = bisect(0, max, (tried) => waitsLonger(tried, others, pads, round) > RARE);
+      return Math.max(0, long + backlog - slack) * visitMs;
+    },
     busyShare: robots / pads / round,
     workShare: (workMs / visitMs + (wait - lost)) / round,
     waitShare: lost / round,
@@ -87,47 +96,50 @@ function bisect(from: number, to: number, isMore: (tried: number) => boolean): n
  * The probability that a robot waits longer than `wait`, if each other robot made its request at a
  * uniformly random time within the last `round`. That happens if, for some number of visits, the
  * requests during that many visits before its own are enough to keep all pads busy throughout.
+ *
+ * Uniform requests are a Poisson process with a given total. Its intervals are independent, so one
+ * distribution serves every visit, and the total is imposed at the end.
  */
 function waitsLonger(wait: number, others: number, pads: number, round: number): number {
   let visits = Math.floor(wait) + 1;
-  let width = visits - wait;
-  let passed = 0;
-  let found = 0;
-  /** The probability of each number of requests so far. */
-  let asked = new Float64Array(others + 1);
-  asked[0] = 1;
-  while (visits * pads <= others && passed < round) {
-    const share = Math.min(1, width / (round - passed));
-    const next = new Float64Array(others + 1);
-    for (let count = 0; count <= others; count += 1) {
-      if (asked[count]! < NEVER) continue;
-      eachBinomial(others - count, share, (more, probability) => {
-        const part = asked[count]! * probability;
-        if (count + more >= visits * pads) found += part;
-        else next[count + more]! += part;
-      });
-    }
-    asked = next;
-    passed += width;
-    width = 1;
-    visits += 1;
+  if (visits * pads > others) return 0;
+  const rate = others / round;
+  const perVisit = poisson(rate, others);
+  let passed = visits - wait;
+  /** The probability of each number of requests so far, with a pad free at every step. */
+  let asked = poisson(rate * passed, visits * pads - 1);
+  for (visits += 1; visits * pads <= others; visits += 1) {
+    asked = convolve(asked, perVisit, visits * pads);
+    passed += 1;
   }
-  return found;
+  if (passed >= round) return 1;
+  const later = poisson(rate * (round - passed), others);
+  let free = 0;
+  for (let count = Math.max(0, others + 1 - later.length); count < asked.length; count += 1)
+    free += asked[count]! * later[others - count]!;
+  return Math.max(0, 1 - free / poisson(others, others)[others]!);
 }
 
-/** Enumerates the binomial distribution for `count` trials with probability `share`. */
-function eachBinomial(
-  count: number,
-  share: number,
-  visit: (came: number, probability: number) => void,
-): void {
-  if (share >= 1) {
-    visit(count, 1);
-    return;
+/** The Poisson distribution with this mean, for counts up to `most`. */
+function poisson(mean: number, most: number): number[] {
+  let probability = Math.exp(-mean);
+  const probabilities = [probability];
+  for (let count = 1; count <= most && (count < mean || probability > NEGLIGIBLE); count += 1) {
+    probability *= mean / count;
+    probabilities.push(probability);
   }
-  let probability = (1 - share) ** count;
-  for (let came = 0; came <= count; came += 1) {
-    visit(came, probability);
-    probability *= (share / (1 - share)) * ((count - came) / (came + 1));
+  return probabilities;
+}
+
+/** The distribution of the sum of two counts, for sums below `limit`. */
+function convolve(first: readonly number[], second: readonly number[], limit: number): number[] {
+  const sums: number[] = [];
+  for (let sum = 0; sum < limit; sum += 1) {
+    const last = Math.min(sum, first.length - 1);
+    let probability = 0;
+    for (let count = Math.max(0, sum + 1 - second.length); count <= last; count += 1)
+      probability += first[count]! * second[sum - count]!;
+    sums.push(probability);
   }
+  return sums;
 }

@@ -1,6 +1,6 @@
 /** The reckoned queue: it never contradicts itself, and it is what comes out when the queue is played. */
 import * as fc from 'fast-check';
-import { describe, expect, it, test } from 'vitest';
+import { describe, expect, it, test, vi } from 'vitest';
 import { planOf } from '../../../sim/plan/plan.ts';
 import { type Fleet, type Outlook, outlookOf } from '../../../sim/plan/queue.ts';
 import { RandomStream } from '../../../sim/world/random-stream.ts';
@@ -106,4 +106,15 @@ test('a plan names the fewest pads that are enough, and the most robots', () => 
   expect([plan(12, 3).isEnough, plan(mostRobots, 2).isEnough]).toEqual([true, true]);
   expect(plan(mostRobots + 1, 2).isEnough).toBe(false);
   expect(plan(12, 12).onePadMore).toBeNull();
+});
+
+test('a plan for 60 robots computes few distributions', () => {
+  const times = { batteryMs: 480 * MINUTE_MS, chargeMs: 90 * MINUTE_MS, wayMs: MINUTE_MS };
+  // Each distribution begins with one exponential.
+  using exp = vi.spyOn(Math, 'exp');
+  const plan = planOf(60, 10, { ...times, requestBelow: 30, topUpBelow: 50, chargeTo: 90 });
+  expect(plan).toMatchObject({ isEnough: true, fewestPads: 10, mostRobots: 64 });
+  expect(plan.busyShare).toBeCloseTo(0.968073804, 8);
+  expect(plan.workShare).toBeCloseTo(0.838654366, 8);
+  expect(exp.mock.calls.length).toBeLessThan(12_000);
 });
