@@ -16,12 +16,16 @@ const NOT_ASCII =
 
 /** The word after a token that cannot command. One with `charging` sends only `SOFTWARE_VERBS`. */
 const READ_ONLY = 'read-only';
-const LINE = /^(\S+)\s+([\x21-\x7e]+)(?:\s+(read-only|charging))?$/;
+const LINE = /^([^#\s]\S*)\s+([\x21-\x7e]+)(?:\s+(read-only|charging))?$/;
 
 export interface TokenHolder {
   readonly name: string;
   /** Defaults to `command`. */
   readonly access?: 'read' | 'charging' | undefined;
+}
+
+export interface TokenLine extends TokenHolder {
+  readonly token: string;
 }
 
 interface Known extends TokenHolder {
@@ -35,10 +39,7 @@ export class Tokens {
   readonly warnings: readonly string[];
   private readonly known: readonly Known[];
 
-  constructor(
-    tokens: readonly (TokenHolder & { readonly token: string })[],
-    warnings: readonly string[] = [],
-  ) {
+  constructor(tokens: readonly TokenLine[], warnings: readonly string[] = []) {
     this.warnings = warnings;
     this.known = tokens.map(({ token, ...holder }) => ({
       ...holder,
@@ -106,20 +107,27 @@ function strayPunctuation(token: string): string | null {
   return /^["'`]|["'`]$/.test(bare) ? 'has an unmatched quote' : null;
 }
 
+/** Parses `NAME TOKEN [read-only | charging]`. Null for any other line, such as a comment. */
+export function parseTokenLine(line: string): TokenLine | null {
+  const [, name, token, word] = LINE.exec(line.trim()) ?? [];
+  if (name === undefined || token === undefined) return null;
+  return { name, token, access: word === READ_ONLY ? 'read' : (word as 'charging' | undefined) };
+}
+
 /**
- * Parses lines of `NAME TOKEN [read-only | charging]`, skipping blank lines and comments. A TokensError
- * never quotes a line, because a token may have been written where the name belongs.
+ * Parses a file of tokens, skipping blank lines and comments. A TokensError never quotes a line,
+ * because a token may have been written where the name belongs.
  */
 export function parseTokens(text: string, where: string): Tokens {
-  const found: (TokenHolder & { token: string })[] = [];
+  const found: TokenLine[] = [];
   const warnings: string[] = [];
   for (const [index, line] of text.split('\n').entries()) {
     const trimmed = line.trim();
     if (trimmed === '' || trimmed.startsWith('#')) continue;
-    const match = LINE.exec(trimmed);
+    const parsed = parseTokenLine(trimmed);
     const at = `${where}:${index + 1}`;
-    if (!match) throw new TokensError(`${at}: ${lineMistake(trimmed)}`);
-    const [, name, token] = match as unknown as [string, string, string];
+    if (!parsed) throw new TokensError(`${at}: ${lineMistake(trimmed)}`);
+    const { name, token } = parsed;
     if (name.length > MAX_NAME_CHARACTERS) {
       throw new TokensError(`${at}: the name is longer than ${MAX_NAME_CHARACTERS} characters`);
     }
@@ -141,11 +149,7 @@ export function parseTokens(text: string, where: string): Tokens {
       warnings.push(
         `${at}: the token ${stray}, which clients must send too; remove it if that is unintended`,
       );
-    found.push({
-      name,
-      token,
-      access: match[3] === READ_ONLY ? 'read' : (match[3] as 'charging' | undefined),
-    });
+    found.push(parsed);
   }
   if (found.length === 0)
     throw new TokensError(`${where} contains no tokens; add a line NAME TOKEN`);

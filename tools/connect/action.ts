@@ -5,6 +5,7 @@ import { loadZones, type SwarmConfig, shownPath } from '../../firmware/config/in
 import { swarmCommand } from '../../firmware/index.ts';
 import { brokerCredentials } from '../../firmware/mqtt/index.ts';
 import { telemetryUrls } from '../../firmware/telemetry/index.ts';
+import { parseTokenLine } from '../../monitor/web/tokens.ts';
 import { hasGeneratedCredentials, tokensPath, usesHub } from '../broker/hub-settings.ts';
 import { SOFTWARE_USER } from '../broker/mosquitto/users.ts';
 import { EXIT, ExitError } from '../cli/errors.ts';
@@ -47,9 +48,10 @@ function tokenOf(config: SwarmConfig): string | undefined {
   const path = tokensPath(config);
   if (!usesHub(config) || !existsSync(path)) return undefined;
   const text = readFileSync(path, 'utf8');
-  const token = /^\s*[^#\s]\S*[ \t]+(\S+)[ \t]+charging\s*$/m.exec(text)?.[1];
+  const lines = text.split('\n').flatMap((line) => parseTokenLine(line) ?? []);
+  const token = lines.find(({ access }) => access === 'charging')?.token;
   if (token) return token;
-  const isTaken = /^\s*software\s/m.test(text);
+  const isTaken = lines.some(({ name }) => name === SOFTWARE_USER);
   const line = newTokenLine(isTaken ? 'software-charging' : SOFTWARE_USER, 'charging');
   appendFileSync(path, text.endsWith('\n') ? line : `\n${line}`);
   warn(`added a token to ${shownPath(path)}; it works after: ${swarmCommand('flash', '--all')}`);

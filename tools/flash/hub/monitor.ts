@@ -4,6 +4,7 @@ import { isIP } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { valueAt } from '../../../firmware/config/index.ts';
 import { isLoopbackHost } from '../../../firmware/radio/index.ts';
+import { parseTokenLine } from '../../../monitor/web/tokens.ts';
 import { parseObject } from '../../../src/common/json.ts';
 import { plainLines } from '../../../src/common/plain-text.ts';
 import type { BridgeStatus } from '../../../src/runtime/member-state.ts';
@@ -79,15 +80,13 @@ async function installedMonitor(shell: BoardShell) {
   const file =
     (given === undefined ? await readInstalled(shell, TOKENS_FILE) : null) ??
     (await readMonitorFile(shell, given ?? TOKENS_FILE));
-  const lines = [
-    ...(file ?? '').matchAll(/^\s*[^#\s]\S*[ \t]+(\S+)([ \t]+(?:read-only|charging))?/gm),
-  ];
-  const commanding = lines.find(([, , readOnly]) => readOnly === undefined);
+  const lines = (file ?? '').split('\n').flatMap((line) => parseTokenLine(line) ?? []);
+  const commanding = lines.find(({ access }) => access === undefined);
   return {
     option,
     port: Number(option('http') ?? MONITOR_PORT),
     listens: option('host') ?? '127.0.0.1',
-    token: (commanding ?? lines[0])?.[1],
+    token: (commanding ?? lines[0])?.token,
     mayCommand: commanding !== undefined,
   };
 }
