@@ -1,7 +1,6 @@
 /**
  * Packs what a robot's state says about its battery and its availability into the list `b`, and each
- * of its `requests` into a list in `q`. Their names alone would double a report. A gateway of an
- * earlier release publishes these lists as they are, so the monitor unpacks them too.
+ * of its `requests` into a list in `q`. Their names alone would double a report.
  */
 
 type Fields = Readonly<Record<string, unknown>>;

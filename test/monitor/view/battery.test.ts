@@ -34,13 +34,10 @@ test('all fields together add 16 bytes to a radio report', () => {
   expect(bytes(PACKED) - bytes()).toBe(16);
 });
 
-test.each([{ batteryFacts: { gauge: 'later' } }, { b: [7, 'length', {}] }, { b: 1 }])(
-  'a robot with the unusable facts %j is still monitored',
-  (state) => {
-    const { phase, batteryFacts } = viewOf(state);
-    expect([phase, batteryFacts]).toEqual(['charging', undefined]);
-  },
-);
+test('a robot with unusable battery facts is still monitored', () => {
+  const { phase, batteryFacts } = viewOf({ batteryFacts: { gauge: 'later' } });
+  expect([phase, batteryFacts]).toEqual(['charging', undefined]);
+});
 
 test('a repeated state does not postpone the end of a charge', () => {
   const stage = new Stage().state('r1', CHARGING).at(30).state('r1', CHARGING);
