@@ -52,8 +52,8 @@ export class SteadyFold {
     this.fold.setMonitor(monitor);
   }
 
-  tick(atMs: number): void {
-    this.fold.tick(this.steady(atMs));
+  tick(atMs: number, evaluateMs?: number): void {
+    this.fold.tick(this.steady(atMs), evaluateMs);
   }
 
   view(): SwarmView {

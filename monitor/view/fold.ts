@@ -201,10 +201,10 @@ export class SwarmFold {
     this.changed.add('hub');
   }
 
-  /** Advances the time. A few calls a second are enough. */
-  tick(atMs: number): void {
+  /** Advances the time, and evaluates alarms every `evaluateMs`. A few calls a second are enough. */
+  tick(atMs: number, evaluateMs = EVALUATE_MS): void {
     this.advance(atMs);
-    if (this.nowMs - this.evaluatedAtMs >= EVALUATE_MS) this.evaluate();
+    if (this.nowMs - this.evaluatedAtMs >= evaluateMs) this.evaluate();
   }
 
   /** The complete view, as of the last message or tick. */
