@@ -26,9 +26,12 @@ const BY_STATUS: ReadonlyMap<RobotStatus | null, Activity> = new Map([
 
 /** For all robots of one response together. */
 const MAX_ROWS = 20_000;
+const FIRST_MS = '(SELECT min(at_ms) FROM activities WHERE member = :robot)';
+const IS_CHARGE = "robot = :robot AND coalesce(reason, 'done') = 'done' AND until_ms IS NOT NULL";
 /**
  * A row whose end could not be written has no known length. Charges are kept for longer, and also by
- * earlier releases, so they fill the time before the first row.
+ * earlier releases, so they fill the time before the first row. Both parts bound `at_ms` on both
+ * sides, so that the length of the history does not matter.
  */
 const SELECT = `
   SELECT activity, at_ms AS fromMs, until_ms AS untilMs, missed FROM activities
@@ -36,8 +39,9 @@ const SELECT = `
     coalesce((SELECT max(at_ms) FROM activities WHERE member = :robot AND at_ms <= :fromMs), :fromMs) AND :toMs
   UNION ALL
   SELECT 'charging', at_ms, until_ms, missed FROM stays
-  WHERE robot = :robot AND at_ms <= :toMs AND coalesce(reason, 'done') = 'done' AND until_ms BETWEEN :fromMs AND
-    coalesce((SELECT min(at_ms) FROM activities WHERE member = :robot), until_ms)
+  WHERE ${IS_CHARGE} AND until_ms BETWEEN :fromMs AND coalesce(${FIRST_MS}, until_ms) AND at_ms BETWEEN
+    coalesce((SELECT max(at_ms) FROM stays WHERE ${IS_CHARGE} AND at_ms < :fromMs), :fromMs) AND
+    min(:toMs, coalesce(${FIRST_MS}, :toMs))
   ORDER BY fromMs DESC LIMIT :limit`;
 
 export class ActivityRecorder {

@@ -1,6 +1,10 @@
 /** The data of the timeline's lanes. */
 import { join } from 'node:path';
+import { DatabaseSync } from 'node:sqlite';
 import { expect, test } from 'vitest';
+import { activities } from '../../../monitor/history/activities.ts';
+import { Statements } from '../../../monitor/history/rows.ts';
+import { addMissing } from '../../../monitor/history/schema.ts';
 import type { RobotView } from '../../../monitor/view/view.ts';
 import { robot } from '../../support/fake-swarm.ts';
 import { scratchFolder } from '../../support/scratch.ts';
@@ -59,4 +63,20 @@ test('an outage of the broker leaves a gap', () => {
   it.nowMs += 1000;
   play(it, {});
   expect(lane(it)).toEqual(['working 0-1', 'working 2-now']);
+});
+
+test('charges fill the time before the first activity, also one that began before the range', () => {
+  using database = new DatabaseSync(':memory:');
+  addMissing(database);
+  database.exec(`
+    INSERT INTO stays (robot, at_ms, until_ms, reason) VALUES
+      ('r1', 1, 5, 'done'), ('r1', 10, 30, 'done'), ('r1', 15, 16, 'called-off'), ('r1', 40, 50, NULL), ('r1', 70, 80, 'done');
+    INSERT INTO activities (member, at_ms, until_ms, activity) VALUES ('r1', 60, 70, 'working')`);
+  const span = { fromMs: 20, toMs: 100 };
+  const { robots } = activities(new Statements(database), span, ['r1'], () => null);
+  expect(robots.r1!.map(({ activity, fromMs }) => [activity, fromMs])).toEqual([
+    ['charging', 10],
+    ['charging', 40],
+    ['working', 60],
+  ]);
 });
