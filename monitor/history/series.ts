@@ -88,23 +88,52 @@ function anyMembers(statements: Statements): string[] {
 /** More than there are levels. The last level is found as the low digits of the largest time. */
 const LEVELS = 1000;
 
+const LEVEL_COLUMNS = `min(battery) AS lowest, max(battery) AS highest,
+  max(CAST(at_ms - :fromMs AS INTEGER) * ${LEVELS} + battery) % ${LEVELS} AS value`;
+
+type LevelCell = Cell & Readonly<Record<'lowest' | 'highest', number>>;
+
 /** Samples are trimmed long before charges. The levels before and after each charge replace them. */
 function batteries(statements: Statements, range: Range, members: readonly string[]): Cell[] {
-  const statement = statements.of(
+  const { fromMs, keptFromMs, toMs, bucketMs } = range;
+  const ofCharges = statements.of(
     `WITH sampled (since) AS (SELECT coalesce(min(at_ms), :toMs + 1) FROM samples WHERE member = :of),
        earlier AS (SELECT * FROM stays WHERE robot = :of
          AND at_ms BETWEEN :keptFromMs AND min(:toMs, (SELECT since FROM sampled) - 1))
-     SELECT CAST((at_ms - :fromMs) / :bucketMs AS INTEGER) AS bucket, min(battery) AS lowest, max(battery) AS highest,
-       max(CAST(at_ms - :fromMs AS INTEGER) * ${LEVELS} + battery) % ${LEVELS} AS value
-     FROM (SELECT at_ms, battery FROM samples WHERE member = :of AND at_ms BETWEEN :keptFromMs AND :toMs
-       UNION ALL SELECT at_ms, battery_before FROM earlier
+     SELECT :of AS "of", CAST((at_ms - :fromMs) / :bucketMs AS INTEGER) AS bucket, ${LEVEL_COLUMNS}
+     FROM (SELECT at_ms, battery_before AS battery FROM earlier
        UNION ALL SELECT seen_ms, battery_after FROM earlier
          WHERE seen_ms <= min(:toMs, (SELECT since FROM sampled) - 1))
      WHERE battery IS NOT NULL GROUP BY bucket`,
   );
-  return members.flatMap((of) =>
-    statement.all({ ...range, of }).map((row) => ({ of, ...(row as unknown as Omit<Cell, 'of'>) })),
+  const cells = new Map(
+    members.map((of) => [of, ofCharges.all({ ...range, of }) as unknown as LevelCell[]]),
   );
+  // The samples of all members share the file's pages, so going by time reads each page only once.
+  const ofSamples = statements.of(
+    `SELECT member AS "of", :bucket AS bucket, ${LEVEL_COLUMNS} FROM samples
+     WHERE member IN (SELECT value FROM json_each(:ids))
+       AND at_ms >= :startMs AND at_ms < :endMs AND +at_ms <= :toMs GROUP BY member`,
+  );
+  const ids = JSON.stringify(members);
+  for (let bucket = 0; fromMs + bucket * bucketMs <= toMs; bucket += 1) {
+    const endMs = fromMs + (bucket + 1) * bucketMs;
+    const startMs = Math.max(keptFromMs, endMs - bucketMs);
+    const rows = ofSamples.all({ ids, bucket, fromMs, toMs, startMs, endMs });
+    for (const cell of rows as unknown as LevelCell[]) append(cells.get(cell.of)!, cell);
+  }
+  return [...cells.values()].flat();
+}
+
+/** The last charge and the first sample may share a bucket. */
+function append(cells: LevelCell[], cell: LevelCell): void {
+  if (cells.at(-1)?.bucket !== cell.bucket) return void cells.push(cell);
+  const { lowest, highest } = cells.pop()!;
+  cells.push({
+    ...cell,
+    lowest: Math.min(lowest, cell.lowest),
+    highest: Math.max(highest, cell.highest),
+  });
 }
 
 const COLUMNS = ['wait_p50_ms', 'wait_p99_ms', 'frames_per_entry'] as const;
