@@ -21,9 +21,10 @@ interface Bundle {
 }
 
 /** Defines the globals that CommonJS packages expect and ES modules lack. */
-const BANNER =
-  "import{createRequire as $require}from'node:module';import{fileURLToPath as $path}from'node:url';" +
-  "const require=$require(import.meta.url),__filename=$path(import.meta.url),__dirname=__filename.replace(/.[^\\\\/]+$/,'');";
+const COMMONJS_GLOBALS =
+  "const require=process.getBuiltinModule('node:module').createRequire(import.meta.url)," +
+  '__filename=import.meta.filename,__dirname=import.meta.dirname;\n';
+const COMMONJS_GLOBAL = /\b(?:require|__filename|__dirname)\b/;
 
 /** What `import ... from 'roost'` loads, and the parts that it imports on first use. */
 const PUBLIC_API = 'bin/index.ts';
@@ -61,13 +62,18 @@ export async function bundle(kind: BundleKind): Promise<Bundle> {
       namedPlugin(),
       assetsPlugin({ ...kind.entryPoints, ...JOHNNY_FIVE, index: PUBLIC_API }),
     ],
-    banner: { js: BANNER },
     write: false,
     metafile: true,
     logLevel: 'silent',
   });
   const start = join(CHECKOUT, '/').length;
-  const files = new Map(outputFiles.map(({ path, contents }) => [path.slice(start), contents]));
+  const files = new Map<string, Uint8Array>();
+  // A command loads over a hundred chunks, and few of them need the globals.
+  for (const { path, text } of outputFiles)
+    files.set(
+      path.slice(start),
+      Buffer.from(COMMONJS_GLOBAL.test(text) ? COMMONJS_GLOBALS + text : text),
+    );
   files.set('lib/index.mjs', await publicApi());
   return { files, metafile };
 }

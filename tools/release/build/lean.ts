@@ -6,7 +6,7 @@
 import type { OnLoadResult, Plugin } from 'esbuild';
 
 interface Stub {
-  /** The imported package. */
+  /** The imported package, or a path as its importer writes it. */
   readonly name: string;
   /** Replace it only for these importing packages. By default, for all. */
   readonly by?: readonly string[];
@@ -53,6 +53,12 @@ const STUBS: readonly Stub[] = [
     instead: `exports.LRUCache = class {
         set() { throw new Error('this bundle does not support topic aliases'); }
       };`,
+  },
+  {
+    // The messages in other languages are half of zod. It imports the English ones directly.
+    name: '../locales/index.js',
+    by: ['zod'],
+    instead: 'module.exports = {};',
   },
   {
     // The native addon of cbor-x speeds up long strings, which frames do not contain.

@@ -58,6 +58,17 @@ test('a source file that is an entry point is referenced by its bundled name', a
   expect(text).not.toMatch(/new URL\("[^"]*\.ts"/);
 }, 60_000);
 
+test('few chunks define the CommonJS globals, and zod has only its English messages', async () => {
+  const { files, metafile } = await bundle(BOARD);
+  const withGlobals = [...files.values()].filter((file) =>
+    Buffer.from(file).includes('createRequire('),
+  );
+  expect(withGlobals.length).toBeLessThan(files.size / 10);
+  expect(Object.keys(metafile.inputs).filter((path) => path.includes('/v4/locales/'))).toEqual([
+    expect.stringMatching(/\/zod\/.*\/en\.js$/),
+  ]);
+}, 60_000);
+
 test('the public API has the version of the package, and requires its Node.js', async () => {
   const { version, engines } = JSON.parse(readFileSync(join(CHECKOUT, 'package.json'), 'utf8'));
   const path = join(scratch, 'index.mjs');
