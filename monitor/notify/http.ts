@@ -1,7 +1,6 @@
 /** One HTTP request to an owner's URL. A failure's reason has only error codes, as URLs are secrets. */
 
-import { request as httpRequest, type IncomingHttpHeaders } from 'node:http';
-import { request as httpsRequest } from 'node:https';
+import type { IncomingHttpHeaders } from 'node:http';
 import type { TcpSocketConnectOpts } from 'node:net';
 import type { Failure } from './outbox.ts';
 
@@ -54,7 +53,11 @@ export function exchange(
     ...own,
   };
   const outcome = Promise.withResolvers<Reply | Failure>();
-  const open = url.protocol === 'https:' ? httpsRequest : httpRequest;
+  // Loaded on first use, because `roost check` opens the targets but sends nothing.
+  const { request: open } =
+    url.protocol === 'https:'
+      ? process.getBuiltinModule('node:https')
+      : process.getBuiltinModule('node:http');
   const request = open(url, { ...tcp, method, headers, signal });
   const finish = (result: Reply | Failure): void => {
     clearTimeout(timer);
