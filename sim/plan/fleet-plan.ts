@@ -109,10 +109,13 @@ function groupsOf({ robots, pads }: Group): Group[] {
       0,
     ),
   );
+  const alike = [...Map.groupBy(masks, (mask) => mask)];
   let busiest = { set: 0, robots: 0, pads: 1 };
   // A subset is a smaller number than its superset, so it wins a tie.
   for (let set = 1; set < 1 << pads.length; set += 1) {
-    const confined = masks.filter((mask) => (mask & ~set) === 0).length;
+    let confined = 0;
+    for (const [mask, { length }] of alike) if ((mask & ~set) === 0) confined += length;
+    if (confined === 0) continue;
     const size = pads.filter((_, bit) => set & (1 << bit)).length;
     if (confined * busiest.pads > busiest.robots * size)
       busiest = { set, robots: confined, pads: size };
