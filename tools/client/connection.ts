@@ -2,7 +2,6 @@
 
 import { userInfo } from 'node:os';
 import type { SwarmConfig } from '../../firmware/config/index.ts';
-import { monotonicClock } from '../../firmware/index.ts';
 import { defaultReplyTimeout } from '../../monitor/host/reply-timeout.ts';
 import { type SwarmWatch, watchSwarm } from '../../monitor/host/watch-swarm.ts';
 import type { CommandResult, MemberCommand } from '../../monitor/server/commander.ts';
@@ -39,7 +38,6 @@ export function openCommandConnection(
     ignoresAlarms = true,
   }: ConnectionOptions = {},
 ): CommandConnection {
-  const clock = monotonicClock();
   const commander = newCommander(zones, replyWithinMs, warn, () => watch.link);
   const watch: SwarmWatch = watchSwarm(zones, command, {
     members,
@@ -53,8 +51,8 @@ export function openCommandConnection(
   const { link, view: currentView, ready, caveatOf } = watch;
   let cached: { readonly view: SwarmView; readonly atMs: number } | null = null;
   const view = (): SwarmView => {
-    if (cached === null || clock.nowMs() - cached.atMs > VIEW_CACHE_MS)
-      cached = { view: currentView(), atMs: clock.nowMs() };
+    if (cached === null || performance.now() - cached.atMs > VIEW_CACHE_MS)
+      cached = { view: currentView(), atMs: performance.now() };
     return cached.view;
   };
   const robots = new Set(zones.flatMap(({ roster }) => listedRobots(roster).map(({ id }) => id)));
