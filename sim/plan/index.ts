@@ -1,7 +1,5 @@
-/** Entry point for capacity planning and for comparing charging policies. */
+/** Entry point for capacity planning. `roost check` loads it, so it must not import the simulator. */
 
-export { comparePolicies, policyTable } from './compare.ts';
-export { avoidablyEmpty } from './dispatcher.ts';
 export {
   type FleetPlan,
   fleetPlanOf,

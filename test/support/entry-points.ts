@@ -35,7 +35,7 @@ export const ENTRY_POINTS: Readonly<Record<string, readonly string[]>> = {
     'view/{format,logbook,members,telemetry,view}',
     'web/{https,page-files,routes,tokens}',
   ],
-  sim: ['**/index', 'tour/names'],
+  sim: ['**/index', 'plan/{compare,dispatcher}', 'tour/names'],
   tools: [
     '*/options',
     'cli/{arguments,disable-optimizers,errors,help,say,windows}',

@@ -17,7 +17,6 @@ import { usageError } from '../cli/errors.ts';
 import { printJson } from '../cli/say.ts';
 import type { SwarmOptions } from '../cli/shared-options.ts';
 import { checkedZones, warningsOf } from '../doctor/checked-swarm.ts';
-import { withMissingSecrets } from '../keys/secret-files.ts';
 import { requireAcceptedByLock } from '../members/new-swarm.ts';
 import { storedRoster } from '../members/stored-roster.ts';
 import { capacityWarnings } from '../plan/capacity-warnings.ts';
@@ -48,6 +47,7 @@ export async function run(options: Options): Promise<void> {
     );
     if (compileFor === undefined) for (const zone of zones) requireAcceptedByLock(zone);
   } catch (thrown) {
+    const { withMissingSecrets } = await import('../keys/secret-files.ts');
     const error = withMissingSecrets(thrown, options);
     if (json && error instanceof ConfigError)
       printJson({ schemaVersion: 1, ok: false, file: path, problems: error.problems }, 2);

@@ -1,7 +1,7 @@
 /** `roost compare policies`: the same week of a busy fleet under different charging settings. */
 
 import { nodeCrypto } from '../../firmware/index.ts';
-import { comparePolicies, policyTable } from '../../sim/plan/index.ts';
+import { comparePolicies, policyTable } from '../../sim/plan/compare.ts';
 import { plural } from '../../src/common/format.ts';
 import { MAX_ROBOTS } from '../../src/protocol/index.ts';
 import { EXIT, usageError } from '../cli/errors.ts';

@@ -15,7 +15,7 @@ import {
 } from '../../sim/campaign/index.ts';
 import { HistoryRecorder, type ZoneHistory } from '../../sim/history/index.ts';
 import type { Scenario } from '../../sim/index.ts';
-import { avoidablyEmpty } from '../../sim/plan/index.ts';
+import { avoidablyEmpty } from '../../sim/plan/dispatcher.ts';
 import { combineResults, Run, type RunResult } from '../../sim/run/index.ts';
 import type { Swarm } from '../../sim/world/index.ts';
 

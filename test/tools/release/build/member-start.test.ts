@@ -58,3 +58,12 @@ test('the command, the library and the loader of the swarm file import no integr
   const integration = /^firmware\/telemetry\/(?!output\/).*\//;
   expect(sources.filter((source) => integration.test(source))).toEqual([]);
 });
+
+test('check and plan estimate the capacity without loading the simulator', async () => {
+  const sources = await loadedBy(
+    'tools/check/action.ts',
+    'tools/plan/action.ts',
+    'tools/plan/zone-plan.ts',
+  );
+  expect(sources.filter((source) => /^sim\/(run\/|world\/swarm)/.test(source))).toEqual([]);
+});
