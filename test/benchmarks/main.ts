@@ -47,6 +47,7 @@ const BENCHMARKS: Readonly<Record<string, () => Promise<Figure[]>>> = {
   edit: async () => (await import('./edit.ts')).edit(),
   'edit-typescript': async () => (await import('./edit.ts')).editTypeScript(),
   locks: async () => (await import('./locks.ts')).locks(),
+  interfaces: async () => (await import('./interfaces.ts')).interfaces(),
 };
 
 /** These install other servers or take up to an hour, so they run only when they are named. */
@@ -54,6 +55,7 @@ const BY_NAME = [
   'edit',
   'edit-typescript',
   'locks',
+  'interfaces',
   'floor',
   'floor-speed',
   'floor-speed-rover',
