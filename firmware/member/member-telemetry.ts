@@ -104,21 +104,31 @@ export class MemberTelemetry {
     const { timeline } = this.options;
     timeline.at(timeline.nowMs + STATE_DELAY_MS, () => {
       this.isPlanned = false;
-      const { config, self, describe, counts, links, clock } = this.options;
-      this.telemetry?.state(
-        stateFields({
-          v: 1,
-          id: memberId(config.roster, self),
-          zone: config.zone,
-          ...describe(),
-          ...this.admissions.fields(clock),
-          software: this.software,
-          ...(this.programError && { programError: this.programError }),
-          frames: counts(),
-          ...(links && { links: links() }),
-        }),
-      );
+      this.setState(false);
     });
+  }
+
+  /** Call before a reply, so that the sender's next command starts from the result. */
+  publishNow(): void {
+    if (this.telemetry?.hasConnection) this.setState(true);
+  }
+
+  private setState(isAwaited: boolean): void {
+    const { config, self, describe, counts, links, clock } = this.options;
+    this.telemetry?.state(
+      stateFields({
+        v: 1,
+        id: memberId(config.roster, self),
+        zone: config.zone,
+        ...describe(),
+        ...this.admissions.fields(clock),
+        software: this.software,
+        ...(this.programError && { programError: this.programError }),
+        frames: counts(),
+        ...(links && { links: links() }),
+      }),
+      isAwaited,
+    );
   }
 
   /** Publishes an event. */

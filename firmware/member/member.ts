@@ -209,7 +209,10 @@ class MemberProcess implements RunningMember, ResourceListener {
       },
       {
         onEvent: (event) => this.onEvent(event),
-        onReply: (ticket, error) => this.commands.answered(ticket, error),
+        onReply: (ticket, error) => {
+          if (error === null) this.telemetry.publishNow();
+          this.commands.answered(ticket, error);
+        },
         onFinished: (again) => this.onFinished(again),
         onServiceFrame: (from, frame, boot) => this.onServiceFrame(from, frame, boot),
         onHeard: (from) => {

@@ -88,8 +88,8 @@ export function openTelemetry(
   return {
     hasConnection,
     extensions,
-    state(state) {
-      connection?.state(state);
+    state(state, isAwaited) {
+      connection?.state(state, isAwaited);
       for (const each of extensions) each.onState?.(state);
     },
     event: (event) => connection?.event(event),
@@ -132,9 +132,9 @@ function namedTelemetry(context: ExtensionContext): Telemetry {
   const { id, names } = context;
   const telemetry = createTelemetry(context);
   let newest: object | null = null;
-  const state = (next: object): void => {
+  const state = (next: object, isAwaited?: boolean): void => {
     newest = next;
-    telemetry.state({ ...next, name: names.get(id) });
+    telemetry.state({ ...next, name: names.get(id) }, isAwaited);
   };
   const stopWatching = names.watch(id, () => {
     if (newest !== null) state(newest);

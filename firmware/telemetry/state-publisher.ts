@@ -46,13 +46,13 @@ export class StatePublisher {
     this.stopDecay = startInterval(options.timers, () => this.changes.decay(), FLAP_DECAY_MS);
   }
 
-  /** `json` is `state` as JSON. */
-  update(state: object, json: string): void {
+  /** `json` is `state` as JSON. With `isAwaited`, an urgent change does not wait for the gap. */
+  update(state: object, json: string, isAwaited = false): void {
     this.newest = json;
     const change = this.changes.compare(state);
-    if (change === 'none') return;
-    if (this.pending !== 'urgent') this.pending = change;
-    if (change === 'urgent' || !this.isOverBudget) this.publishSoon();
+    if (change !== 'none' && this.pending !== 'urgent') this.pending = change;
+    if (isAwaited && this.pending === 'urgent') this.publish();
+    else if (change === 'urgent' || (change === 'minor' && !this.isOverBudget)) this.publishSoon();
   }
 
   /** Publishes the newest state now, whether or not it has changed. */

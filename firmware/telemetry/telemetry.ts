@@ -56,8 +56,8 @@ export interface TelemetryOptions {
 }
 
 export interface Telemetry {
-  /** Sets the retained state. How soon it is published depends on what has changed. */
-  state(state: object): void;
+  /** Sets the retained state. Unless `isAwaited`, how soon it is published depends on the change. */
+  state(state: object, isAwaited?: boolean): void;
   /** Publishes an event, unless the link is down or congested. */
   event(event: object): void;
   /** Publishes `offline` and disconnects, within half a second. */
@@ -184,9 +184,9 @@ export function createTelemetry(options: TelemetryOptions): Telemetry {
   const stopRefresh = startInterval(timers, sayOnline, refreshMs);
 
   return {
-    state(state) {
+    state(state, isAwaited) {
       const text = textOf(state, log);
-      if (!closed && text !== null) states.update(state, text);
+      if (!closed && text !== null) states.update(state, text, isAwaited);
     },
     event(event) {
       const text = textOf(event, log);

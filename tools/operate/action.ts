@@ -10,7 +10,6 @@ import { formatDuration } from '../../src/common/format.ts';
 import { ORDERS } from '../../src/roles/index.ts';
 import { requestText } from '../../src/runtime/request-text.ts';
 import { EXIT, ExitError, usageError } from '../cli/errors.ts';
-import { pollUntil } from '../cli/polling.ts';
 import { printJson, warn } from '../cli/say.ts';
 import { openCommandConnection } from '../client/connection.ts';
 import {
@@ -23,9 +22,6 @@ import {
 } from './deliver.ts';
 import { awaitResult } from './results.ts';
 import { findMovedRobot, findTarget, type Target, targetsOf } from './targets.ts';
-
-/** A member that has nothing else to report checks its state for changes only every 5 s. */
-const STATE_LAG_MS = 6000;
 
 export async function run(typed: string, command: OperatorCommand): Promise<void> {
   const { verb } = command;
@@ -45,17 +41,10 @@ export async function run(typed: string, command: OperatorCommand): Promise<void
     members: involvedMembers(zones, target),
   });
   const failure = await whyNotReady(swarm);
-  const verbNow = () => (verb === 'resume' ? resumeVerbOf(swarm.view().robots[target.id]) : verb);
+  const sent = verb === 'resume' ? resumeVerbOf(swarm.view().robots[target.id]) : verb;
   const charge = chargeFields(zones[0]!, command);
-  const send = () =>
-    deliver(swarm, target, { ...command, verb: verbNow(), moved, timeoutMs, charge });
-  const mayBeDisabled = kind === 'robot' && verbNow() === 'resume';
-  let reply = failure ?? (await send());
-  // A robot that has just been disabled refuses before its state shows why.
-  if (mayBeDisabled && reply.outcome === 'refused' && reply.code === undefined) {
-    await pollUntil(() => verbNow() === 'enable', STATE_LAG_MS);
-    if (verbNow() === 'enable') reply = await send();
-  }
+  let reply =
+    failure ?? (await deliver(swarm, target, { ...command, verb: sent, moved, timeoutMs, charge }));
   if (command.wait) reply = await awaitResult(swarm, target, reply, { ...charge, timeoutMs });
   const planned = charge.until && `has a deadline in ${formatDuration(parseTime(charge.until)!)}`;
   printReply(target, reply, { ...command, accepted: planned ?? accepted });

@@ -33,6 +33,21 @@ test('a pad on hold stays on hold through a crash, until it is resumed', async (
   });
 });
 
+test('the state shows the result of a command before its reply arrives', async () => {
+  await withSwarm({ ...OPTIONS, batteries: [90, 90, 90] }, async (swarm) => {
+    const operator = new Operator(swarm);
+    await swarm.startAll();
+    await swarm.leads('r3');
+    const stateOf = (id: string) => operator.json(topicOf(id, 'state')).at(-1);
+    await operator.command('r1', 'disable');
+    expect(stateOf('r1')).toMatchObject({ disabled: true });
+    await operator.command('r1', 'enable');
+    expect(stateOf('r1')).not.toHaveProperty('disabled');
+    await operator.command('p1', 'hold');
+    expect(stateOf('p1')).toMatchObject({ phase: 'held' });
+  });
+});
+
 test('a robot that is told to lead keeps the lead from higher ranks until it crashes', async () => {
   await withSwarm({ ...OPTIONS, speed: 300 }, async (swarm) => {
     const operator = new Operator(swarm);
