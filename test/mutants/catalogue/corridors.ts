@@ -19,7 +19,7 @@ export const WAY: readonly Mutant[] = [
       '    .sort((one, other) =>\n' +
       '      through === null ? 0 : through.indexOf(one.id) - through.indexOf(other.id))\n',
     hunt: within(10, LONG_RUN),
-    knownSeed: 3,
+    knownSeed: 2,
   },
   {
     name: 'corridor-before-the-pad',

@@ -46,7 +46,7 @@ export const LASTING: readonly Mutant[] = [
       forMs: 600_000,
       charging: { requestBelow: 35, chargeTo: 90, criticalBelow: 10 },
     }),
-    knownSeed: 29,
+    knownSeed: 35,
   },
   {
     name: 'silent-pad-preferred',

@@ -76,7 +76,7 @@ export const LEAD: readonly Mutant[] = [
     find: 'if (!election.isLeading || this.pending.has(pad.index) ||',
     replace: 'if (!election.leader || !this.watched || this.pending.has(pad.index) ||',
     hunt: within(10),
-    knownSeed: 5,
+    knownSeed: 6,
   },
   {
     name: 'silent-holder-not-replaced',

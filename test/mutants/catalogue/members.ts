@@ -62,7 +62,7 @@ export const MEMBERS: readonly Mutant[] = [
     find: '(enter.roster ?? 0) === rosterMark(entry, context.version)',
     replace: 'true',
     hunt: within(100, TWO_LEAVE),
-    knownSeed: 94,
+    knownSeed: 34,
     test: ['test/src/protocol/membership.test.ts', 'admits nobody who counts other robots'],
   },
   {

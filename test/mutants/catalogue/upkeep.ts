@@ -22,7 +22,7 @@ export const UPKEEP: readonly Mutant[] = [
     find: '    context.persist({ closures });\n',
     replace: '    context.durable = { ...context.durable, closures };\n',
     hunt: within(30, only('upkeep', 'crash')),
-    knownSeed: 8,
+    knownSeed: 22,
   },
   {
     name: 'appointed-beyond-the-vote',

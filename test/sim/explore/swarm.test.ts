@@ -23,16 +23,16 @@ const round = (name: string) => ROUNDS.find((candidate) => candidate.name === na
 const PASSIVE_RELEASES = { ...round('releases').bounds, guard: 'robots', timeOuts: 0 } as const;
 
 test.each<[what: string, Round, depth: number, states: number, transitions: number]>([
-  ['any order of frames', round('order'), 25, 23_516, 54_005],
+  ['any order of frames', round('order'), 28, 38_678, 81_069],
   ['elections with three timeouts and two freezes', round('elections'), 12, 256_291, 607_609],
-  ['a passive pad', { ...round('passive-pad'), depth: 8 }, 8, 151_884, 311_794],
-  ['a release of the pad at any moment', round('releases'), 13, 461_187, 1_056_039],
+  ['a passive pad', { ...round('passive-pad'), depth: 8 }, 8, 152_358, 312_074],
+  ['a release of the pad at any moment', round('releases'), 13, 465_810, 1_062_501],
   [
     'such a release of a passive pad',
     { name: 'passive', bounds: PASSIVE_RELEASES, depth: 12 },
     12,
-    207_628,
-    605_242,
+    209_327,
+    607_637,
   ],
   ['all faults together', { ...round('everything'), depth: 5 }, 5, 32_330, 48_188],
 ])('no guarantee is violated by %s', (_, searched, depth, states, transitions) => {
