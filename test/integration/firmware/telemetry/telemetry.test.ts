@@ -304,7 +304,7 @@ describe('commands', () => {
     );
     expect(asked).toBe(0);
     expect(replies('dance')).toMatchObject([
-      { status: 'error', error: expect.stringContaining('charge, release') },
+      { status: 'error', error: expect.stringContaining('charge, cancel, release') },
     ]);
     event({ still: 'alive' });
     await until('it lives', () => textsOn('event').length === 1);
