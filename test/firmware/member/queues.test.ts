@@ -180,7 +180,12 @@ test('robots that wait for a corridor are listed there, and not at their pads', 
 test('through a gateway, the robots report their places and their sensors expire later', async () => {
   const set = ['telemetry.homeAssistant=true', 'timing="lora-sf7"'];
   await whileR1Charges({ serial: true, set }, async (scene, swarm) => {
-    await scene.request(['r3', 'r2'], 10 * SECOND_MS);
+    for (const id of ['r3', 'r2']) {
+      await scene.request([id]);
+      // A REQUEST may collide with another frame, and is then repeated.
+      await swarm.until(`${id} is heard`, () => swarm.status(id).phase === 'waiting');
+    }
+    await swarm.run(SECOND_MS);
     expect(scene.queue('p1')).toEqual(['r3', 'r2']);
     await swarm.run(2 * MINUTE_MS);
     for (const id of ['r3', 'r2']) expect(scene.queue(id), id).toEqual(['r3', 'r2']);
