@@ -40,7 +40,12 @@ test('the types of the latest release are compatible with the current ones', () 
   const config = {
     extends: join(ROOT, 'tsconfig.json'),
     compilerOptions: { typeRoots: [join(ROOT, 'node_modules/@types')] },
-    include: ['assignments.mts', join(ROOT, 'hardware/**/*.d.ts')],
+    // The transports declare their own settings.
+    include: [
+      'assignments.mts',
+      join(ROOT, 'hardware/**/*.d.ts'),
+      join(ROOT, 'firmware/radio/transports.ts'),
+    ],
   };
   writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify(config));
   const tsc = [join(ROOT, 'node_modules/typescript/bin/tsc'), '-p', folder];
