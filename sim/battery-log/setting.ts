@@ -3,7 +3,7 @@ import type { GaugeKindName } from '../../src/roles/index.ts';
 import { recordedBattery } from '../world/battery-recording.ts';
 import type { BatteryLog, LogSummary } from './log.ts';
 
-interface MeasuredSetting {
+export interface MeasuredSetting {
   readonly gauge: GaugeKindName;
   /** From empty to full, without the taper. */
   readonly charge?: string;
