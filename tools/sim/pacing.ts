@@ -18,7 +18,7 @@ const SEND_COST = 16;
 const PACED_BEATS_MS = [1000, 2000, 5000, 10_000, 20_000, 30_000];
 const ROUGH_BEAT_MS = 60_000;
 const BEATS_PER_LEASE = 5;
-/** A docked robot then renews after eight beats, which is still four times as often as by default. */
+/** A docked robot then renews after eight beats. With the exact `wifi` timing, it takes 33. */
 const BEATS_PER_DOCKED_LEASE = 144;
 
 /**
