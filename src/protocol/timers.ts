@@ -83,6 +83,7 @@ const PAUSABLE: ReadonlySet<string> = new Set<Name>([
   ...(['hello', 'introduce', 'forgotten', 'roster', 'news', 'roll-call'] as const),
   ...(['leader', 'takeover', 'answers', 'reply', 'votes'] as const),
   ...(['request', 'pass', 'carry', 'retry', 'epoch', 'holder'] as const),
+  ...(['removals', 'revoke', 'docking', 'answer-moved'] as const),
   ...(['answer-vote', 'answer-refusal', 'answer-admit', 'answer-have'] as const),
   ...(['answer-agree', 'answer-history', 'answer-copy'] as const),
 ]);
