@@ -2,7 +2,7 @@
 
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { ALL_FAULTS, EVENT_NAMES, FAULT_NAMES, FAULTS } from '../../../sim/faults/faults.ts';
 import { parseScenario, readScenario } from '../../../sim/file/read.ts';
 import { scenarioSchemaJson, scenarioShape } from '../../../sim/file/schema.ts';
@@ -52,31 +52,14 @@ test('the schema, to which the page refers, describes every fault', () => {
     expect(description).toContain(`\n${name}: ${FAULTS[name].description}`);
 });
 
-describe('the example events', () => {
-  const events = rowsOf('Script events').flatMap(([examples, subject]) => {
-    const time = subject!.includes('without `at`') ? '' : 'at: 10s, ';
-    return examples!.split('; ').map((example) => `{ ${time}${unquoted(example)} }`);
-  });
+test('the page lists every event', () => {
+  const names = rowsOf('Script events').flatMap(([cell]) => unquoted(cell!).split(', '));
+  expect(names.toSorted()).toEqual(EVENT_NAMES.toSorted());
+});
 
-  test('all parse', () => {
-    const script = events.map((text) => `  - ${text}`).join('\n');
-    const scenario = parseScenario(`for: 20m\npads: 2\nscript:\n${spread(script)}`, 'page');
-    expect(scenario.script).toHaveLength(events.length);
-  });
-
-  test('cover every event name', () => {
-    const shown = EVENT_NAMES.filter((verb) => events.some((text) => text.includes(` ${verb}: `)));
-    expect(shown).toEqual(EVENT_NAMES);
-  });
-
-  /** A table row begins at 10 s; one after the other they do not strike the same member at once. */
-  function spread(script: string): string {
-    let row = 0;
-    return script.replaceAll('at: 10s', () => {
-      row += 10;
-      return `at: ${row}s`;
-    });
-  }
+test('every event parses', () => {
+  const { script } = readScenario(join(import.meta.dirname, 'every-event.yaml'));
+  expect(new Set(script.map((event) => event.do))).toEqual(new Set(EVENT_NAMES));
 });
 
 const blocks = [...page.matchAll(/^```yaml\n([\s\S]*?)^```/gm)].map(([, block]) => block!);

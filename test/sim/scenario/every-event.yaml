@@ -1,0 +1,91 @@
+# Every script event with its parameters.
+for: 20m
+pads: 2
+script:
+  - { at: 10s, crash: r2, torn: true, for: 3s }
+  - { at: 20s, freeze: r2, for: 3s }
+  - { at: 30s, slow: r2, by: 200ms }
+  - { at: 40s, switch-off: r4, for: 5s }
+  - { at: 50s, lose-disk: r2, for: 3s }
+  - { at: 60s, slow-disk: r2, by: 200ms }
+  - { at: 70s, slow-disks: all, by: 3s }
+  - { at: 80s, read-only-disk: r2 }
+  - { at: 90s, full-disk: r2 }
+  - { at: 100s, back-up: r4 }
+  - { at: 110s, restore: r4, for: 3s }
+  - { at: 120s, partition: [r1, p1] }
+  - { at: 130s, deafen: r2, to: r3 }
+  - { at: 140s, mute: r2 }
+  - { at: 150s, slow-air: all, by: 80ms }
+  - { at: 160s, weather: { loss: 0.2 } }
+  - { at: 170s, replay: r2, to: r3, count: 5 }
+  - { at: 180s, replay: r2/3/17, to: all }
+  - { at: 190s, exhaust: r2 }
+  - { at: 200s, router-restart: all }
+  - { at: 210s, pad-coverage: all }
+  - { at: 220s, link-down: 1, of: r2 }
+  - { at: 230s, link-freeze: 1 }
+  - { at: 240s, drift: r2, rate: -0.001 }
+  - { at: 250s, step: r2, by: 3s }
+  - { at: 260s, step-wall-clock: r2, by: -5h }
+  - { at: 270s, break-pad: p1 }
+  - { at: 280s, dead-charger: p1, for: 5s }
+  - { at: 290s, weak-charger: p1 }
+  - { at: 300s, slow-charger: p2, to: 0.3, for: 5s }
+  - { at: 310s, block-approach: p1 }
+  - { at: 320s, remove-sensor: p1 }
+  - { at: 330s, miss-dock: r2 }
+  - { at: 340s, misalign: r2 }
+  - { at: 350s, swap-pads: r2, pad: p1, with: p2 }
+  - { at: 360s, die-on-pad: r2 }
+  - { at: 370s, stick: r2, both: true }
+  - { at: 380s, jam: r2 }
+  - { at: 390s, drive-fault: r2 }
+  - { at: 400s, ignore-leave: r2, count: 3 }
+  - { at: 410s, ignore-stop: r2 }
+  - { at: 420s, self-dock: r2, pad: p1 }
+  - { at: 430s, put-on-pad: r2, pad: p1, named: true }
+  - { at: 440s, drive-off: r2 }
+  - { at: 450s, lose-navigation: r2, near: true, docks: true }
+  - { at: 460s, slip-off: r2, after: 5m }
+  - { at: 470s, loosen-contacts: r2, after: 5m }
+  - { at: 480s, lose-gauge: r2 }
+  - { at: 490s, blank-gauge: r2 }
+  - { at: 500s, freeze-gauge: r2, percent: 0 }
+  - { at: 510s, offset-gauge: r2, by: -25 }
+  - { at: 520s, jump-gauge: r2, by: 40 }
+  - { at: 530s, flicker-dock: r2, for: 200ms }
+  - { at: 540s, flicker-charging: r2, for: 200ms }
+  - { at: 550s, pause-charge: r2, how: paused }
+  - { at: 560s, set-batteries: all, to: 15 }
+  - { at: 570s, swap-battery: r2, size: 0.5, to: 80 }
+  - { at: 580s, release-pad: p1 }
+  - { at: 590s, release-pad: p1, moved: r2 }
+  - { at: 600s, hold-pad: p1, for: 30s }
+  - { at: 610s, drain-pad: p1, for: 60s }
+  - { at: 620s, lead: r2 }
+  - { at: 630s, change-members: r3, how: rank, rank: 9 }
+  - { at: 640s, travel: r5, for: 5s }
+  - { at: 650s, update: r2, for: 5s }
+  - { at: 660s, new-program: r2 }
+  - { at: 670s, old-guard: r2, for: 5s }
+  - { at: 680s, shut-down: all, for: 5s }
+  - { at: 690s, repair: r3, how: remove, by: r1 }
+  - { at: 700s, reconcile: r1 }
+  - { at: 710s, carry: r2, pad: p1 }
+  - { at: 720s, hold-robot: r2, for: 5s }
+  - { at: 730s, park-robot: r2, for: 5s }
+  - { at: 740s, disable-robot: r2, for: 5s }
+  - { at: 750s, plug-in: r2, for: 5s }
+  - { at: 760s, charge-robot: r2 }
+  - { at: 770s, release-robot: r2 }
+  - { at: 780s, charge-pad: p1, for: 5s }
+  - { at: 790s, ignore-alarms: all }
+  - { at: 800s, heal: all }
+  - { at: 810s, settle: all }
+  - { lose: r2/3/17, to: r3 }
+  - { double: r2/3/17, to: r3 }
+  - { delay: r2/3/17, to: r3 }
+  - { flip: r2/3/17, to: r3 }
+  - { cut: r2/3/17, to: r3 }
+  - { merge: r2/3/17, to: r3 }
