@@ -8,10 +8,8 @@ import { isDeepStrictEqual } from 'node:util';
 import {
   type LevelOverrides,
   MINUTES_PER_DAY,
-  nextDeadline,
   overridesAt,
-  parkedMinutes,
-  type ScheduleEntry,
+  upcoming,
 } from '../../src/roles/charging/index.ts';
 import type { Calendar } from '../../src/roles/index.ts';
 import { isClockSet, localTime, timeText, wallMsOf } from '../platform/local-time.ts';
@@ -67,7 +65,8 @@ export function followSchedule(
       log.warn(
         `schedule: the clock is not synchronized, and shows ${timeText(now)}; if that is wrong, give this board a time server or a clock battery`,
       );
-    onCalendar({ wallMs: nowMs, ...(now && upcoming(schedule, now)) });
+    const ahead = now && upcoming(schedule, minuteOfWeek(now), (later) => timeIn(now, later));
+    onCalendar({ wallMs: nowMs, ...ahead });
     const next = now && overridesAt(schedule, minuteOfWeek(now));
     if (isDeepStrictEqual(next, levels)) return;
     levels = next;
@@ -82,19 +81,10 @@ export function followSchedule(
   return () => timers.clearTimeout(timer);
 }
 
-function upcoming(
-  schedule: readonly ScheduleEntry[],
-  now: Temporal.ZonedDateTime,
-): Omit<Calendar, 'wallMs'> {
+function timeIn(now: Temporal.ZonedDateTime, minutes: number): { name: string; untilMs: number } {
   const start = now.toPlainDateTime().round({ smallestUnit: 'minute', roundingMode: 'floor' });
-  const msAfter = (minutes: number): number => wallMsOf(start.add({ minutes }), now.timeZoneId);
-  const next = nextDeadline(schedule, minuteOfWeek(now));
-  const parked = parkedMinutes(schedule, minuteOfWeek(now));
-  const name = next && timeText(start.add({ minutes: next.inMinutes }));
-  return {
-    ...(name && { deadline: { name, untilMs: msAfter(next.inMinutes), to: next.to } }),
-    ...(parked && { parkedUntilMs: msAfter(parked) }),
-  };
+  const time = start.add({ minutes });
+  return { name: timeText(time), untilMs: wallMsOf(time, now.timeZoneId) };
 }
 
 function knownZone(timeZone: string | undefined, log: SchedulePorts['log']): string | undefined {

@@ -5,6 +5,7 @@ import {
   nextDeadline,
   overridesAt,
   type ScheduleEntry,
+  upcoming,
 } from '../../src/roles/charging/index.ts';
 import type { Calendar } from '../../src/roles/index.ts';
 import type { Host } from './host.ts';
@@ -43,15 +44,16 @@ export class ScheduleFeed implements Observer {
     return overridesAt(this.windows, this.minuteOf(host));
   }
 
-  /** The wall clock counts in virtual time, as the role does. Undefined without a deadline. */
+  /** The wall clock counts in virtual time, as the role does. Undefined if nothing is upcoming. */
   calendarOf(host: Host): Calendar | undefined {
     const minute = this.minuteOf(host);
-    const next = nextDeadline(this.windows, minute);
-    if (!next) return undefined;
     const msOf = (minutes: number): number => (minutes * MINUTE_MS) / this.clock.speed;
-    const due = Math.round(minute + next.inMinutes);
-    const deadline = { name: `${due}`, untilMs: msOf(due), to: next.to };
-    return { wallMs: msOf(minute), deadline };
+    const start = Math.floor(minute);
+    const ahead = upcoming(this.windows, start, (later) => ({
+      name: `${start + later}`,
+      untilMs: msOf(start + later),
+    }));
+    return Object.keys(ahead).length > 0 ? { wallMs: msOf(minute), ...ahead } : undefined;
   }
 
   private minuteOf(host: Host): number {

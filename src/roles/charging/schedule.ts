@@ -3,6 +3,7 @@
  * a minute of the week, and passes the active overrides to the role as the `levels` input.
  */
 import type { LevelOverrides } from './levels.ts';
+import type { Calendar } from './requests.ts';
 
 /** Minute 0 of the week is Monday, 00:00. */
 export const WEEKDAYS = ['mon', 'tue', 'wed', 'thu', 'fri', 'sat', 'sun'] as const;
@@ -49,7 +50,7 @@ export function nextDeadline(
 }
 
 /** Minutes until the schedule stops parking the robots; undefined if it does not, or never stops. */
-export function parkedMinutes(
+function parkedMinutes(
   schedule: readonly ScheduleEntry[],
   minuteOfWeek: number,
 ): number | undefined {
@@ -97,6 +98,20 @@ export function minutesUntilChange(
     .flatMap(({ start, minutes }) => [start, start + minutes])
     .map((edge) => modulo(edge - minuteOfWeek, MINUTES_PER_WEEK) || MINUTES_PER_WEEK);
   return waits.length === 0 ? null : Math.min(...waits);
+}
+
+/** What the schedule has next. `timeIn` converts minutes from now to the caller's wall clock. */
+export function upcoming(
+  schedule: readonly ScheduleEntry[],
+  minuteOfWeek: number,
+  timeIn: (minutes: number) => { readonly name: string; readonly untilMs: number },
+): Omit<Calendar, 'wallMs'> {
+  const next = nextDeadline(schedule, minuteOfWeek);
+  const parked = parkedMinutes(schedule, minuteOfWeek);
+  return {
+    ...(next && { deadline: { ...timeIn(next.inMinutes), to: next.to } }),
+    ...(parked && { parkedUntilMs: timeIn(parked).untilMs }),
+  };
 }
 
 /** The occurrences of a window within one week. A window with an invalid time has none. */
