@@ -64,13 +64,14 @@ function rowOf(code: string): string {
     .replaceAll(/\{pad(Id)?\}/g, 'p1')} |`;
 }
 
-// The page groups the codes: each marker lists those of its table.
+// The page groups the codes. To add one, write a row with only its code, and run with `-u`.
 test('the tables of alarms show the record of each code', async () => {
   const page = readFileSync(join(DOCS, 'run/alarms.md'), 'utf8');
-  const tables = [...page.matchAll(/<!-- generated: (.+) -->/g)].map(([, codes]) => [
-    codes,
-    ['| Code | Meaning and fix |', '| --- | --- |', ...codes!.split(' ').map(rowOf)],
-  ]);
+  const parts = page.matchAll(/<!-- generated: (.+) -->([\s\S]*?)<!-- end -->/g);
+  const tables = [...parts].map(([, name, table]) => {
+    const rows = [...table!.matchAll(/^\| `([a-z-]+)` \|/gm)].map(([, code]) => rowOf(code!));
+    return [name, ['| Code | Meaning and fix |', '| --- | --- |', ...rows]];
+  });
   await expectGenerated('run/alarms.md', Object.fromEntries(tables));
 });
 
