@@ -59,3 +59,16 @@ test("the README's robot is the example that is type-checked and run", () => {
   const [, code] = /^```ts\n([\s\S]*?)\n```$/m.exec(read('../README.md'))!;
   expect(code).toBe(read('../examples/minimal.ts'));
 });
+
+test('no step names a function of the program before the step that introduces it', () => {
+  const earlier = PATH.slice(0, PATH.indexOf('start/own-robot.md'));
+  expect(earlier.filter((page) => /\w\(\w*\)|^```(python|ts)/m.test(read(page)))).toEqual([]);
+});
+
+// The system test of First charge runs that page's command.
+test('the path has one command that creates the folder, and copies no file into it', () => {
+  const text = PATH.map(read).join('\n');
+  expect(new Set(text.match(/^roost init .*/gm)).size).toBe(1);
+  expect(read('start/own-robot.md')).toMatch(/^roost init /m);
+  expect(text).not.toMatch(/\b(cp|mv) /);
+});
