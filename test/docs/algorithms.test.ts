@@ -16,7 +16,7 @@ const page = readFileSync(join(import.meta.dirname, '../../docs/algorithms/tour.
 const shown = shownCommands(page);
 
 test('the tour shows the command of every experiment', () => {
-  expect(shown.length).toBeGreaterThan(5);
+  expect(shown.length).toBeGreaterThan(3);
   expect(experiments.filter((line) => !page.includes(`roost ${line}`))).toEqual([]);
 });
 

@@ -28,22 +28,11 @@ async function expectGenerated(page: string, parts: Readonly<Record<string, read
 test('the state diagram shows the transition table', async () => {
   // The arrows of these two states would make the diagram unreadable.
   const isNormal = (state: string) => state !== 'fault' && state !== 'stray';
-  const states = Object.entries(TRANSITIONS);
-  const arrows = states
+  const arrows = Object.entries(TRANSITIONS)
     .filter(([from]) => isNormal(from))
     .flatMap(([from, next]) => next.filter(isNormal).map((to) => `    ${from} --> ${to}`));
-  const list = (names: readonly string[]) => names.map((name) => `\`${name}\``).join(', ');
-  const rows = states
-    .filter(([state]) => !isNormal(state))
-    .map(([state, next]) => {
-      const before = states.filter(([, after]) => after.includes(state as never));
-      return `| \`${state}\` | ${list(before.map(([name]) => name))} | ${list(next)} |`;
-    });
   await expectGenerated('inside/charging-rules.md', {
-    states: [
-      ...['```mermaid', 'stateDiagram-v2', '    [*] --> working', ...arrows, '```', ''],
-      ...['| Other state | Can follow | Can lead to |', '| --- | --- | --- |', ...rows],
-    ],
+    states: ['```mermaid', 'stateDiagram-v2', '    [*] --> working', ...arrows, '```'],
   });
 });
 

@@ -1,4 +1,4 @@
-/** The expected values are those of docs/run/cables.md. */
+/** The expected values are those of docs/reference/settings.md. */
 import { describe, expect, test } from 'vitest';
 import type { BodyReport } from '../../../src/roles/body.ts';
 import type { Learned } from '../../../src/roles/index.ts';
