@@ -7,6 +7,7 @@ import type {
   CurrentBoard,
   DeadManBoard,
   DriveBoard,
+  HwmonBoard,
   Ina219Board,
   LedBoard,
   Level,
@@ -104,25 +105,21 @@ function tenths(volts: number): number {
 }
 
 /** The schema guarantees that exactly one of the three sensors is present. */
-function voltsOf({ divider, ina219, hwmon }: RobotFile['battery']['volts']): BatteryBoard['volts'] {
-  if (divider !== undefined) {
-    const { pin, ratio, referenceVolts = DEFAULTS.referenceVolts } = divider;
-    return { kind: 'divider', pin, ratio, referenceVolts };
-  }
-  if (ina219 !== undefined) return ina219Of(ina219);
-  return { kind: 'hwmon', chip: hwmon?.chip ?? DEFAULTS.hwmonChip };
+function voltsOf({ divider, ...chips }: RobotFile['battery']['volts']): BatteryBoard['volts'] {
+  if (divider === undefined) return chipOf(chips);
+  const { pin, ratio, referenceVolts = DEFAULTS.referenceVolts } = divider;
+  return { kind: 'divider', pin, ratio, referenceVolts };
 }
 
 type CurrentFile = NonNullable<PadFile['current']>;
 
-function currentOf({ ina219, hwmon, analog }: CurrentFile): CurrentBoard {
-  if (analog !== undefined) return analogOf(analog);
-  if (ina219 !== undefined) return ina219Of(ina219);
-  return { kind: 'hwmon', chip: hwmon?.chip ?? DEFAULTS.hwmonChip };
+function currentOf({ analog, ...chips }: CurrentFile): CurrentBoard {
+  return analog === undefined ? chipOf(chips) : analogOf(analog);
 }
 
-function ina219Of(file: NonNullable<CurrentFile['ina219']>): Ina219Board {
-  const { address = DEFAULTS.ina219Address, shuntOhms = DEFAULTS.shuntOhms } = file;
+function chipOf({ ina219, hwmon }: CurrentFile): Ina219Board | HwmonBoard {
+  if (ina219 === undefined) return { kind: 'hwmon', chip: hwmon?.chip ?? DEFAULTS.hwmonChip };
+  const { address = DEFAULTS.ina219Address, shuntOhms = DEFAULTS.shuntOhms } = ina219;
   return { kind: 'ina219', address, shuntOhms };
 }
 

@@ -6,12 +6,14 @@
 import * as z from 'zod';
 import {
   battery,
+  between,
   contact,
   currentSensor,
   deadManOf,
+  described,
   drive,
   led,
-  milliseconds,
+  level,
   model,
   pin,
 } from './schema-parts.ts';
@@ -20,16 +22,14 @@ const ROBOT_EXAMPLE = { firmware: { timeoutMs: 1000 } };
 const PAD_EXAMPLE = { firmware: { timeoutMs: 2000 } };
 
 /** A Raspberry Pi has no default, because Roost cannot know the timer's pin (validate.ts). */
-const robotDeadMan = z
-  .union([z.enum(['none', 'firmware']), deadManOf(ROBOT_EXAMPLE)])
-  .optional()
-  .meta({
-    description:
-      'The dead-man switch that stops the motors if Roost crashes or freezes. Use firmware on an ' +
-      'Arduino with RoostFirmata, or pulse for a hardware timer. With none, Roost accepts a board ' +
-      'without one. Defaults to firmware, and is required on a Raspberry Pi.',
-    examples: ['firmware', ROBOT_EXAMPLE],
-  });
+const robotDeadMan = described(
+  z.union([z.enum(['none', 'firmware']), deadManOf(ROBOT_EXAMPLE)]).optional(),
+  'The dead-man switch that stops the motors if Roost crashes or freezes. Use firmware on an ' +
+    'Arduino with RoostFirmata, or pulse for a hardware timer. With none, Roost accepts a board ' +
+    'without one. Defaults to firmware, and is required on a Raspberry Pi.',
+  'firmware',
+  ROBOT_EXAMPLE,
+);
 
 /** A custom check instead of an enum, so that `none` gets an explanation. */
 const padDeadManWord = z
@@ -53,64 +53,43 @@ const padDeadMan = z.union([padDeadManWord, deadManOf(PAD_EXAMPLE)]).meta({
 });
 
 export const robotBoardSchema = z.strictObject({
-  board: z
-    .enum(['robot'])
-    .meta({ description: 'Whether this file describes a robot or a pad.', examples: ['robot'] }),
+  board: described(z.enum(['robot']), 'Whether this file describes a robot or a pad.', 'robot'),
   model,
   battery,
   dock: contact('The contact that closes when the robot is on the pad.', 'D2'),
   drive,
-  led: led.nullable().optional(),
+  led,
   deadMan: robotDeadMan,
 });
 
-const relay = z
-  .strictObject({
+const relay = described(
+  z.strictObject({
     pin: pin('The pin that the relay is wired to.', 'D8'),
-    closed: z
-      .enum(['low', 'high'])
-      .optional()
-      .meta({
-        description: 'The logic level that closes the relay. Defaults to high.',
-        examples: ['high'],
-      }),
+    closed: level('The logic level that closes the relay. Defaults to high.', 'high'),
     feedback: contact(
       "An input that confirms the relay's state, wired to its second pole or to the switched voltage.",
       'D9',
-    )
-      .nullable()
-      .optional(),
-    settleMs: milliseconds(
+    ).nullish(),
+    settleMs: described(
+      between(5, 1000),
       'The time within which the feedback must follow the relay, in milliseconds. Defaults to 50.',
       50,
-      {
-        from: 5,
-        to: 1000,
-      },
     ).optional(),
-  })
-  .meta({
-    description: 'The normally open relay that switches the charging power.',
-    examples: [{ pin: 'D8', closed: 'high', feedback: { pin: 'D9' } }],
-  });
+  }),
+  'The normally open relay that switches the charging power.',
+  { pin: 'D8', closed: 'high', feedback: { pin: 'D9' } },
+);
 
 function amps(description: string, example: number) {
-  return z
-    .number()
-    .min(0)
-    .max(100)
-    .optional()
-    .meta({ description, examples: [example] });
+  return described(between(0, 100).optional(), description, example);
 }
 
 export const padBoardSchema = z.strictObject({
-  board: z
-    .enum(['pad'])
-    .meta({ description: 'Whether this file describes a robot or a pad.', examples: ['pad'] }),
+  board: described(z.enum(['pad']), 'Whether this file describes a robot or a pad.', 'pad'),
   model,
   relay,
-  contact: contact('The contact that closes when the pad is occupied.', 'D2').nullable().optional(),
-  current: currentSensor('The sensor that measures the charging current.').nullable().optional(),
+  contact: contact('The contact that closes when the pad is occupied.', 'D2').nullish(),
+  current: currentSensor('The sensor that measures the charging current.'),
   minAmps: amps(
     'The minimum charging current in amps. A lower current raises an alarm while the relay is closed. Defaults to 0.05.',
     0.05,
@@ -119,7 +98,7 @@ export const padBoardSchema = z.strictObject({
     'The maximum charging current in amps. A higher current opens the relay. Defaults to 3.',
     3,
   ),
-  led: led.nullable().optional(),
+  led,
   deadMan: padDeadMan,
 });
 

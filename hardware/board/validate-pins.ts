@@ -4,7 +4,7 @@
  */
 
 import { type Issue, type Path, valueAt } from '../../src/common/json.ts';
-import type { BoardModel, Level, Pin } from './board.ts';
+import type { BoardModel, Pin } from './board.ts';
 import { isModel, MODELS, type PinUse, pinsFor } from './pins.ts';
 import { isPresent, textAt } from './raw-values.ts';
 
@@ -14,7 +14,7 @@ export type Nearest = (name: string, names: readonly string[]) => string | null;
 export function validatePins(value: unknown, nearest: Nearest): Issue[] {
   const model = valueAt(value, ['model']);
   const claims = claimsIn(value, isModel(model) ? model : null);
-  const twice = validateUniquePins(claims);
+  const twice = [...validateUniquePins(claims)];
   if (!isModel(model)) return twice;
   const used = new Set(claims.map(({ pin }) => pin));
   const context: PinContext = { model, nearest, used };
@@ -52,26 +52,14 @@ function claimsIn(value: unknown, model: BoardModel | null): Claim[] {
 }
 
 /** I2C devices share the bus pins. Every other use is exclusive. */
-function validateUniquePins(claims: readonly Claim[]): Issue[] {
-  const first = new Map<Pin, Claim>();
-  const issues: Issue[] = [];
+function* validateUniquePins(claims: readonly Claim[]): Generator<Issue> {
   for (const claim of claims) {
-    const earlier = first.get(claim.pin);
-    if (earlier === undefined) first.set(claim.pin, claim);
-    else if (!(earlier.isBus && claim.isBus)) {
-      const other = earlier.path.join('.');
-      const is = `${claim.path.join('.')} is ${claim.pin}`;
-      issues.push({
-        path: claim.path,
-        also: [earlier.path],
-        what: earlier.isBus
-          ? `${is}, which ${other} already uses for I2C`
-          : `${is}, which ${other} already uses`,
-        fix: 'use a different pin for each',
-      });
-    }
+    const first = claims.find(({ pin }) => pin === claim.pin)!;
+    if (first === claim || (first.isBus && claim.isBus)) continue;
+    const user = `${first.path.join('.')} already uses${first.isBus ? ' for I2C' : ''}`;
+    const what = `${claim.path.join('.')} is ${claim.pin}, which ${user}`;
+    yield { path: claim.path, also: [first.path], what, fix: 'use a different pin for each' };
   }
-  return issues;
 }
 
 function validatePin(pin: Pin, setting: PinSetting, context: PinContext): Issue | null {
@@ -110,12 +98,9 @@ function freePins(use: PinUse, { model, used }: PinContext): string {
 function unsupportedUse(path: Path, use: PinUse): Issue {
   if (use === 'pwm') {
     const what = 'PWM is not supported on the GPIO pins of a Raspberry Pi';
-    return {
-      path,
-      atKey: true,
-      what,
-      fix: "remove pwm, and set brake to the pin for the motor driver's second direction input",
-    };
+    const fix =
+      "remove pwm, and set brake to the pin for the motor driver's second direction input";
+    return { path, atKey: true, what, fix };
   }
   const sensor = path.slice(0, -1);
   const fix =
@@ -126,24 +111,24 @@ function unsupportedUse(path: Path, use: PinUse): Issue {
 }
 
 /** No output may be active between power-on and the start of the program. */
-function validateBootLevels(value: unknown, context: PinContext): Issue[] {
+function* validateBootLevels(value: unknown, context: PinContext): Generator<Issue> {
   const { name, pins } = MODELS[context.model];
   const pulled = (path: Path) => pins.get(textAt(value, path) ?? '')?.atStart;
-  const issues: Issue[] = [];
-  const refuse = (path: Path, what: string, isRight: (pin: Pin) => boolean) => {
-    const right = pinsFor(context.model, 'output').filter((pin) => isRight(pin));
-    const free = right.filter((pin) => !context.used.has(pin));
-    issues.push({ path, what, fix: `use one of ${free.join(', ')}` });
+  const refusal = (path: Path, what: string, isRight: (pin: Pin) => boolean): Issue => {
+    const free = pinsFor(context.model, 'output').filter(
+      (pin) => isRight(pin) && !context.used.has(pin),
+    );
+    return { path, what, fix: `use one of ${free.join(', ')}` };
   };
 
   const relay = ['relay', 'pin'];
-  const closing = closingLevel(value);
+  const closing = valueAt(value, ['relay', 'closed']) === 'low' ? 'low' : 'high';
   const closes = [`pulled-${closing}`, 'driven'];
   if (closes.includes(pulled(relay) ?? '')) {
     const is = `relay.pin is ${textAt(value, relay)}`;
     const how = pulled(relay) === 'driven' ? 'toggles' : `is pulled ${closing}`;
     const what = `${is}, which ${how} while ${name} boots and would close the relay`;
-    refuse(relay, what, (pin) => !closes.includes(pins.get(pin)!.atStart));
+    yield refusal(relay, what, (pin) => !closes.includes(pins.get(pin)!.atStart));
   }
   for (const side of ['left', 'right']) {
     const direction = ['drive', side, 'direction'];
@@ -154,9 +139,8 @@ function validateBootLevels(value: unknown, context: PinContext): Issue[] {
     if (!isSwitched || levels.includes(undefined) || levels[0] === levels[1]) continue;
     const names = `${textAt(value, direction)} and ${textAt(value, brake)}`;
     const what = `${names} have different levels while ${name} boots, so the ${side} motor would run`;
-    refuse(brake, what, (pin) => pins.get(pin)!.atStart === levels[0]);
+    yield refusal(brake, what, (pin) => pins.get(pin)!.atStart === levels[0]);
   }
-  return issues;
 }
 
 interface PinSetting {
@@ -194,14 +178,11 @@ function pinSettings(value: unknown): PinSetting[] {
   ];
 }
 
+/** The settings that can hold an INA219. */
+export const SENSORS: readonly Path[] = [['battery', 'volts'], ['battery', 'current'], ['current']];
+
 /** The settings in this file that name a device on the I2C bus. */
 function busSettings(value: unknown): Path[] {
-  const holders = [['battery', 'volts'], ['battery', 'current'], ['current']];
-  const paths = holders.flatMap((path) => ['ina219', 'hwmon'].map((key) => [...path, key]));
+  const paths = SENSORS.flatMap((path) => ['ina219', 'hwmon'].map((key) => [...path, key]));
   return paths.filter((path) => isPresent(value, path));
-}
-
-/** The level that closes the relay. */
-function closingLevel(value: unknown): Level {
-  return valueAt(value, ['relay', 'closed']) === 'low' ? 'low' : 'high';
 }

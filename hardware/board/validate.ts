@@ -10,9 +10,7 @@ import { type Issue, type Path, valueAt } from '../../src/common/json.ts';
 import { DEFAULTS } from './complete.ts';
 import { isArduino, isModel, MODELS } from './pins.ts';
 import { isPresent, numberAt, textAt } from './raw-values.ts';
-import { type Nearest, validatePins } from './validate-pins.ts';
-
-export type { Issue, Nearest };
+import { type Nearest, SENSORS, validatePins } from './validate-pins.ts';
 
 /** Validates a robot's or a pad's board. `nearest` suggests a correction for a misspelled name. */
 export function validateBoard(value: unknown, nearest: Nearest): Issue[] {
@@ -20,13 +18,14 @@ export function validateBoard(value: unknown, nearest: Nearest): Issue[] {
     ...validatePins(value, nearest),
     ...validateSensors(value),
     ...validateDeadMan(value),
-    ...validateBattery(value),
-    ...validateDrive(value),
+    ...validateShunts(value),
+    ...VOLTAGE_ORDERS.flatMap((order) => validateOrder(value, ['battery'], order)),
+    ...validateSensorVoltage(value),
+    ...validateMotors(value),
+    ...validateDriveLimits(value),
     ...validatePad(value),
   ];
 }
-
-const SENSORS: readonly Path[] = [['battery', 'volts'], ['battery', 'current'], ['current']];
 
 /** An Arduino has no hwmon files, and a Raspberry Pi leaves its I2C bus to the kernel. */
 function validateSensors(value: unknown): Issue[] {
@@ -36,12 +35,9 @@ function validateSensors(value: unknown): Issue[] {
   const why = isArduino(model)
     ? 'hwmon is available only on a Raspberry Pi, not on an Arduino'
     : "a Raspberry Pi reads an INA219 through the kernel's hwmon driver";
-  return SENSORS.flatMap((holder) => {
-    const path = [...holder, unsupported!];
-    if (!isPresent(value, path)) return [];
-    return [
-      { path, atKey: true, what: why, fix: `set ${holder.join('.')} to { ${supported}: {} }` },
-    ];
+  return SENSORS.filter((holder) => isPresent(value, [...holder, unsupported])).map((holder) => {
+    const fix = `set ${holder.join('.')} to { ${supported}: {} }`;
+    return { path: [...holder, unsupported], atKey: true, what: why, fix };
   });
 }
 
@@ -65,16 +61,10 @@ function validateDeadMan(value: unknown): Issue[] {
 /** The maximum bus voltage of an INA219 (SBOS448, section 1). */
 const BUS_VOLTS = 26;
 
-function validateBattery(value: unknown): Issue[] {
-  return [...validateShunts(value), ...validateVoltageOrder(value)];
-}
-
 /** Voltage and current sensors at the same address are one device, with one shunt. */
 function validateShunts(value: unknown): Issue[] {
-  const [volts, current] = [
-    ['battery', 'volts', 'ina219'],
-    ['battery', 'current', 'ina219'],
-  ] as const;
+  const volts = ['battery', 'volts', 'ina219'];
+  const current = ['battery', 'current', 'ina219'];
   if (!isPresent(value, volts) || !isPresent(value, current)) return [];
   const of = (path: Path, key: string, absent: number) => numberAt(value, [...path, key], absent);
   const address = of(current, 'address', DEFAULTS.ina219Address);
@@ -82,57 +72,51 @@ function validateShunts(value: unknown): Issue[] {
   const ohms = of(current, 'shuntOhms', DEFAULTS.shuntOhms);
   const otherOhms = of(volts, 'shuntOhms', DEFAULTS.shuntOhms);
   if (ohms === null || otherOhms === null || ohms === otherOhms) return [];
-  return [
-    {
-      path: [...current, 'shuntOhms'],
-      also: [[...volts, 'shuntOhms']],
-      what: `shuntOhms is ${ohms} here but ${otherOhms} in battery.volts, although both refer to the same INA219`,
-      fix: 'use the same value for both, or give each INA219 its own address',
-    },
-  ];
+  const what = `shuntOhms is ${ohms} here but ${otherOhms} in battery.volts, although both refer to the same INA219`;
+  const fix = 'use the same value for both, or give each INA219 its own address';
+  return [{ path: [...current, 'shuntOhms'], also: [[...volts, 'shuntOhms']], what, fix }];
 }
 
-function validateVoltageOrder(value: unknown): Issue[] {
-  const number = (key: string) => numberAt(value, ['battery', key], null);
-  const [empty, full] = [number('emptyVolts'), number('fullVolts')];
-  const [lowest, highest] = [number('lowestVolts'), number('highestVolts')];
-  const issues: Issue[] = [];
-  const refuse = (key: string, other: string, what: string, fix: string) =>
-    issues.push({ path: ['battery', key], also: [['battery', other]], what, fix });
-  if (empty !== null && full !== null && empty >= full) {
-    const what = `emptyVolts (${empty}) must be less than fullVolts (${full})`;
-    refuse('emptyVolts', 'fullVolts', what, "swap the values, or check the battery's datasheet");
-  }
-  const working = number('workingVolts');
-  if (working !== null && empty !== null && working <= empty) {
-    const what = `workingVolts (${working}) must be greater than emptyVolts (${empty})`;
-    const fix =
-      'use the voltage of the whole battery, which the bench command calibrate work measures';
-    refuse('workingVolts', 'emptyVolts', what, fix);
-  }
-  if (lowest !== null && empty !== null && lowest >= empty) {
-    const what = `lowestVolts (${lowest}) must be less than emptyVolts (${empty})`;
-    refuse(
-      'lowestVolts',
-      'emptyVolts',
-      what,
-      'lower lowestVolts, or an empty battery will be reported as a sensor fault',
-    );
-  }
-  if (highest !== null && full !== null && highest <= full) {
-    const what = `highestVolts (${highest}) must be greater than fullVolts (${full})`;
-    refuse(
-      'highestVolts',
-      'fullVolts',
-      what,
-      'raise highestVolts, or a full battery will be reported as a sensor fault',
-    );
-  }
-  return full === null ? issues : [...issues, ...validateSensorVoltage(value, full)];
+/** A setting that must be less or greater than another, and the fix if it is not. */
+type Order = readonly [key: string, relation: 'less' | 'greater', other: string, fix: string];
+
+const VOLTAGE_ORDERS: readonly Order[] = [
+  ['emptyVolts', 'less', 'fullVolts', "swap the values, or check the battery's datasheet"],
+  [
+    'workingVolts',
+    'greater',
+    'emptyVolts',
+    'use the voltage of the whole battery, which the bench command calibrate work measures',
+  ],
+  [
+    'lowestVolts',
+    'less',
+    'emptyVolts',
+    'lower lowestVolts, or an empty battery will be reported as a sensor fault',
+  ],
+  [
+    'highestVolts',
+    'greater',
+    'fullVolts',
+    'raise highestVolts, or a full battery will be reported as a sensor fault',
+  ],
+];
+
+/** Compares two settings below `parent`. An absent one has its default, if there is any. */
+function validateOrder(value: unknown, parent: Path, [key, relation, other, fix]: Order): Issue[] {
+  const number = (name: string) =>
+    numberAt(value, [...parent, name], Reflect.get(DEFAULTS, name) ?? null);
+  const [own, others] = [number(key), number(other)];
+  if (own === null || others === null) return [];
+  if (relation === 'less' ? own < others : own > others) return [];
+  const what = `${key} (${own}) must be ${relation} than ${other} (${others})`;
+  return [{ path: [...parent, key], also: [[...parent, other]], what, fix }];
 }
 
 /** A voltage above the sensor's rating would destroy it. */
-function validateSensorVoltage(value: unknown, fullVolts: number): Issue[] {
+function validateSensorVoltage(value: unknown): Issue[] {
+  const fullVolts = numberAt(value, ['battery', 'fullVolts'], null);
+  if (fullVolts === null) return [];
   const also = [['battery', 'fullVolts']];
   const ina219 = ['battery', 'volts', 'ina219'];
   if (isPresent(value, ina219) && fullVolts > BUS_VOLTS) {
@@ -144,15 +128,9 @@ function validateSensorVoltage(value: unknown, fullVolts: number): Issue[] {
   const reference = numberAt(value, [...divider, 'referenceVolts'], DEFAULTS.referenceVolts);
   if (ratio === null || ratio < 1 || reference === null) return [];
   if (fullVolts <= ratio * reference) return [];
-  const atPin = rounded(fullVolts / ratio);
-  return [
-    {
-      path: [...divider, 'ratio'],
-      also,
-      what: `a full battery would put ${atPin} V on the pin, which is rated for at most ${reference} V`,
-      fix: `use a voltage divider with a ratio of at least ${rounded(fullVolts / reference)}`,
-    },
-  ];
+  const what = `a full battery would put ${rounded(fullVolts / ratio)} V on the pin, which is rated for at most ${reference} V`;
+  const fix = `use a voltage divider with a ratio of at least ${rounded(fullVolts / reference)}`;
+  return [{ path: [...divider, 'ratio'], also, what, fix }];
 }
 
 /** Rounds up to two decimals. */
@@ -160,89 +138,53 @@ function rounded(number: number): number {
   return Math.ceil(number * 100) / 100;
 }
 
-function validateDrive(value: unknown): Issue[] {
-  return [...validateMotors(value), ...validateDriveLimits(value)];
-}
-
-function validateMotors(value: unknown): Issue[] {
-  const pwm = (side: string) => textAt(value, ['drive', side, 'pwm']);
+function* validateMotors(value: unknown): Generator<Issue> {
   const hasMotor = (side: string) => textAt(value, ['drive', side, 'direction']) !== null;
-  const issues: Issue[] = [];
   for (const side of ['left', 'right']) {
     const path = ['drive', side];
-    if (!hasMotor(side) || pwm(side) !== null) continue;
+    if (!hasMotor(side)) continue;
     if (isPresent(value, [...path, 'pwm']) || isPresent(value, [...path, 'brake'])) continue;
     const what = `the ${side} motor has neither a pwm pin nor a brake pin, so it could not be stopped`;
-    issues.push({
-      path,
-      what,
-      fix: "set brake to the pin for the motor driver's second direction input",
-    });
+    const fix = "set brake to the pin for the motor driver's second direction input";
+    yield { path, what, fix };
   }
-  if (!hasMotor('left') || !hasMotor('right')) return issues;
+  if (!hasMotor('left') || !hasMotor('right')) return;
   const without = ['left', 'right'].filter((side) => !isPresent(value, ['drive', side, 'pwm']));
   if (without.length === 1) {
     const what = `the ${without[0]} motor has no pwm pin but the other motor has one, so the robot would not drive straight`;
-    issues.push({
-      path: ['drive', without[0]!],
-      what,
-      fix: 'set pwm for both motors or for neither',
-    });
+    yield { path: ['drive', without[0]!], what, fix: 'set pwm for both motors or for neither' };
   }
   const speed = numberAt(value, ['drive', 'speedPercent'], null);
   if (without.length === 2 && speed !== null && speed < 100) {
     const what = `motors without a pwm pin cannot run at ${speed} % speed`;
-    issues.push({ path: ['drive', 'speedPercent'], what, fix: 'remove speedPercent' });
+    yield { path: ['drive', 'speedPercent'], what, fix: 'remove speedPercent' };
   }
-  return issues;
 }
 
-function validateDriveLimits(value: unknown): Issue[] {
-  const leaveMs = numberAt(value, ['drive', 'leaveMs'], DEFAULTS.leaveMs);
-  const clearMs = numberAt(value, ['drive', 'clearMs'], DEFAULTS.clearMs);
-  const issues: Issue[] = [];
-  if (leaveMs !== null && clearMs !== null && clearMs >= leaveMs) {
-    issues.push({
-      path: ['drive', 'clearMs'],
-      also: [['drive', 'leaveMs']],
-      what: `clearMs (${clearMs}) must be less than leaveMs (${leaveMs})`,
-      fix: 'lower clearMs or raise leaveMs, which includes clearMs',
-    });
-  }
-  return [
-    ...issues,
-    ...validateHasSensor(value, ['drive', 'limitAmps'], ['drive', 'current']),
-    ...validateSensorRange(value, ['drive', 'limitAmps'], DEFAULTS.limitAmps, ['drive', 'current']),
-  ];
+function* validateDriveLimits(value: unknown): Generator<Issue> {
+  const fix = 'lower clearMs or raise leaveMs, which includes clearMs';
+  yield* validateOrder(value, ['drive'], ['clearMs', 'less', 'leaveMs', fix]);
+  yield* validateHasSensor(value, ['drive', 'limitAmps'], ['drive', 'current']);
+  yield* validateSensorRange(value, ['drive', 'limitAmps'], DEFAULTS.limitAmps, [
+    'drive',
+    'current',
+  ]);
 }
 
-function validatePad(value: unknown): Issue[] {
-  const issues: Issue[] = [];
-  const minAmps = numberAt(value, ['minAmps'], DEFAULTS.minAmps);
-  const maxAmps = numberAt(value, ['maxAmps'], DEFAULTS.maxAmps);
-  if (minAmps !== null && maxAmps !== null && minAmps >= maxAmps) {
-    const what = `minAmps (${minAmps}) must be less than maxAmps (${maxAmps})`;
-    const fix = 'lower minAmps or raise maxAmps';
-    issues.push({ path: ['minAmps'], also: [['maxAmps']], what, fix });
-  }
+function* validatePad(value: unknown): Generator<Issue> {
+  yield* validateOrder(value, [], ['minAmps', 'less', 'maxAmps', 'lower minAmps or raise maxAmps']);
   const feedback = ['relay', 'feedback'];
   const settleMs = numberAt(value, ['relay', 'settleMs'], DEFAULTS.settleMs);
   const debounceMs = numberAt(value, [...feedback, 'debounceMs'], DEFAULTS.debounceMs);
   const isLate = settleMs !== null && debounceMs !== null && debounceMs >= settleMs;
   if (isPresent(value, feedback) && isLate) {
-    issues.push({
-      path: ['relay', 'settleMs'],
-      also: [[...feedback, 'debounceMs']],
-      what: `settleMs (${settleMs}) must be greater than the feedback's debounceMs (${debounceMs})`,
-      fix: 'raise settleMs, or the feedback will always arrive too late',
-    });
+    const what = `settleMs (${settleMs}) must be greater than the feedback's debounceMs (${debounceMs})`;
+    const fix = 'raise settleMs, or the feedback will always arrive too late';
+    yield { path: ['relay', 'settleMs'], also: [[...feedback, 'debounceMs']], what, fix };
   }
-  return [
-    ...issues,
-    ...validateHasSensor(value, ['minAmps'], ['current']),
-    ...validateHasSensor(value, ['maxAmps'], ['current']),
-    ...validateSensorRange(value, ['maxAmps'], DEFAULTS.maxAmps, ['current']),
-  ];
+  yield* validateHasSensor(value, ['minAmps'], ['current']);
+  yield* validateHasSensor(value, ['maxAmps'], ['current']);
+  yield* validateSensorRange(value, ['maxAmps'], DEFAULTS.maxAmps, ['current']);
 }
 
 /** Full scale across the shunt of an INA219 (SBOS448 table 4, PGA /8). */
@@ -261,14 +203,9 @@ function validateSensorRange(value: unknown, limit: Path, absent: number, sensor
   const max = maxSensorAmps(value, sensor);
   if (amps === null || max === null || amps < max) return [];
   const name = limit.at(-1);
-  return [
-    {
-      path: limit,
-      also: [sensor],
-      what: `${name} (${amps}) must be within the sensor's range, which ends at ${Math.floor(max * 100) / 100} A`,
-      fix: `lower ${name}, or use a sensor with a larger range`,
-    },
-  ];
+  const what = `${name} (${amps}) must be within the sensor's range, which ends at ${Math.floor(max * 100) / 100} A`;
+  const fix = `lower ${name}, or use a sensor with a larger range`;
+  return [{ path: limit, also: [sensor], what, fix }];
 }
 
 function maxSensorAmps(value: unknown, sensor: Path): number | null {
