@@ -8,7 +8,7 @@
  */
 
 import { Mismatch, type Shape } from '../common/shape.ts';
-import { characters, hex, utf8 } from '../wire/bytes.ts';
+import { characters, utf8 } from '../wire/bytes.ts';
 import type { Crypto } from '../wire/crypto.ts';
 
 /** One kind of file. Code only sees values that are migrated to the newest version. */
@@ -27,18 +27,14 @@ export interface Step {
   down(value: never): object;
 }
 
-type Checked =
-  | { readonly state: 'intact'; readonly value: unknown }
-  /** The file is torn or corrupt, so the promises in it are lost. */
-  | { readonly state: 'damaged'; readonly reason: string }
-  | Newer;
+type Checked = { readonly state: 'intact'; readonly value: unknown } | Unreadable;
 
-/** The file was written by a later release. It is presumably intact, but cannot be read. */
-export interface Newer {
-  readonly state: 'newer';
-  /** A message for the operator. */
-  readonly reason: string;
-}
+/** `reason` is a message for the operator. */
+export type Unreadable =
+  /** The file is torn or corrupt, so the promises or grants in it are lost. */
+  | { readonly state: 'damaged'; readonly reason: string }
+  /** The file was written by a later release. It is presumably intact, but cannot be read. */
+  | { readonly state: 'newer'; readonly reason: string };
 
 /** The JSON must be ASCII. */
 export function encodeChecked(crypto: Crypto, format: Format, value: object): Uint8Array {
@@ -94,12 +90,7 @@ function invalidContent(what: string): Checked {
 const keys = new Map<string, Uint8Array>();
 
 function checksumOf(crypto: Crypto, magic: string, json: Uint8Array): string {
-  let key = keys.get(magic);
-  if (key === undefined) {
-    key = utf8(magic);
-    keys.set(magic, key);
-  }
-  return hex(crypto.hmacSha256(key, json));
+  return crypto.hmacSha256(keys.getOrInsertComputed(magic, utf8), json).toHex();
 }
 
 function damaged(reason: string): Checked {

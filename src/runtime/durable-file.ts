@@ -17,7 +17,7 @@ import {
 } from '../common/shape.ts';
 import { type Durable, REQUEST_RESULTS, REQUEST_STAGES } from '../protocol/index.ts';
 import type { Crypto } from '../wire/crypto.ts';
-import { decodeChecked, encodeChecked, type Format, type Newer } from './checked-file.ts';
+import { decodeChecked, encodeChecked, type Format, type Unreadable } from './checked-file.ts';
 import type { Store } from './ports.ts';
 
 const FENCE = fields({ epoch: WHOLE, counter: WHOLE });
@@ -142,11 +142,7 @@ export const DURABLE: Shape = fields({
 
 const FORMAT: Format = { name: 'roost-state', writes: 1, steps: [], shape: DURABLE };
 
-type LoadedDurable =
-  | { readonly state: 'intact'; readonly durable: Durable }
-  /** The file is torn or corrupt, so the member's promises are lost. */
-  | { readonly state: 'damaged'; readonly reason: string }
-  | Newer;
+type LoadedDurable = { readonly state: 'intact'; readonly durable: Durable } | Unreadable;
 
 export function encodeDurable(crypto: Crypto, durable: Durable): Uint8Array {
   return encodeChecked(crypto, FORMAT, durable);

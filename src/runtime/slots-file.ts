@@ -3,7 +3,7 @@
 import { byIndex, FLAG, fields, orNull, WHOLE } from '../common/shape.ts';
 import type { SlotLedger } from '../protocol/index.ts';
 import type { Crypto } from '../wire/crypto.ts';
-import { decodeChecked, encodeChecked, type Format, type Newer } from './checked-file.ts';
+import { decodeChecked, encodeChecked, type Format, type Unreadable } from './checked-file.ts';
 
 const FORMAT: Format = {
   name: 'roost-places',
@@ -18,11 +18,7 @@ const FORMAT: Format = {
   }),
 };
 
-type LoadedSlotLedger =
-  | { readonly state: 'intact'; readonly book: SlotLedger }
-  /** The file is torn or corrupt, so the member's grants are lost. */
-  | { readonly state: 'damaged'; readonly reason: string }
-  | Newer;
+type LoadedSlotLedger = { readonly state: 'intact'; readonly book: SlotLedger } | Unreadable;
 
 export function encodeSlotLedger(crypto: Crypto, ledger: SlotLedger): Uint8Array {
   return encodeChecked(crypto, FORMAT, ledger);

@@ -38,12 +38,8 @@ export function characters(bytes: Uint8Array): string {
   return text;
 }
 
-const HEX_BYTES = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'));
-
 export function hex(bytes: Uint8Array): string {
-  let text = '';
-  for (let at = 0; at < bytes.length; at += 1) text += HEX_BYTES[bytes[at]!]!;
-  return text;
+  return bytes.toHex();
 }
 
 /** Compares in constant time, so that timing does not reveal how much of a forged tag matches. */

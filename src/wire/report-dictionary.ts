@@ -26,33 +26,14 @@ member outsider lease-over stopped restarted occupied stale quarantine contact l
 holder-restarted token-stuck pad-lost-disk restart SIGTERM SIGINT parked`.split(/\s+/);
 
 /** The value dictionary of one swarm: the common values, the members' ids, then the rare values. */
-export class ReportDictionary {
-  private readonly values: readonly string[];
-  private readonly numbers: ReadonlyMap<string, number>;
-
-  constructor(roster: Roster) {
-    const ids = Array.from({ length: memberCount(roster) }, (_, member: MemberIndex) =>
-      memberId(roster, member),
-    );
-    // An id may equal a listed value. Both then share the first number.
-    this.values = [...new Set([...COMMON_VALUES, ...ids, ...RARE_VALUES])];
-    this.numbers = new Map(this.values.map((word, number) => [word, number]));
-  }
-
-  /** Undefined for a string that is not in the dictionary. */
-  numberOf(word: string): number | undefined {
-    return this.numbers.get(word);
-  }
-
-  wordOf(number: number): string | undefined {
-    return this.values[number];
-  }
+export function valuesOf(roster: Roster): readonly string[] {
+  const ids = Array.from({ length: memberCount(roster) }, (_, member: MemberIndex) =>
+    memberId(roster, member),
+  );
+  // An id may equal a listed value. Both then share the first number.
+  return [...new Set([...COMMON_VALUES, ...ids, ...RARE_VALUES])];
 }
 
-const FIELD_NUMBERS: ReadonlyMap<string, number> = new Map(
-  FIELDS.map((field, number) => [field, number]),
-);
-
-export function fieldNumber(field: string): number | undefined {
-  return FIELD_NUMBERS.get(field);
+export function numbersOf(words: readonly string[]): ReadonlyMap<string, number> {
+  return new Map(words.map((word, number) => [word, number]));
 }

@@ -10,7 +10,7 @@ import { Decoder, Encoder } from 'cbor-x';
 import { type MemberIndex, memberCount, type Roster } from '../protocol/index.ts';
 import { equalBytes } from './bytes.ts';
 import { Malformed } from './fields.ts';
-import { FIELDS, fieldNumber, ReportDictionary } from './report-dictionary.ts';
+import { FIELDS, numbersOf, valuesOf } from './report-dictionary.ts';
 
 /** The values that a report can carry. Numbers are integers from 0 to 2^32-1. */
 export type Plain = null | boolean | number | string | readonly Plain[] | PlainFields;
@@ -34,6 +34,7 @@ export const MAX_REPORT_BYTES = 1024;
 export const MAX_EVENTS = 8;
 
 const KINDS: readonly ReportKind[] = ['state', 'counts', 'events'];
+const FIELD_NUMBERS = numbersOf(FIELDS);
 const MAX_UINT = 0xffffffff;
 const MAX_DEPTH = 5;
 /** Longer strings and field names are truncated. */
@@ -81,11 +82,13 @@ function textOf(text: string): string {
 type Packed = null | boolean | number | string | Packed[] | Map<number | string, Packed>;
 
 export class ReportCodec {
-  private readonly dictionary: ReportDictionary;
+  private readonly values: readonly string[];
+  private readonly valueNumbers: ReadonlyMap<string, number>;
   private readonly members: number;
 
   constructor(roster: Roster) {
-    this.dictionary = new ReportDictionary(roster);
+    this.values = valuesOf(roster);
+    this.valueNumbers = numbersOf(this.values);
     this.members = memberCount(roster);
   }
 
@@ -124,14 +127,14 @@ export class ReportCodec {
 
   private pack(value: Plain): Packed {
     if (typeof value === 'string') {
-      const number = this.dictionary.numberOf(value);
+      const number = this.valueNumbers.get(value);
       return number === undefined ? value : -1 - number;
     }
     if (typeof value !== 'object' || value === null) return value;
     if (Array.isArray(value)) return value.map((item: Plain) => this.pack(item));
     const packed = new Map<number | string, Packed>();
     for (const [field, item] of Object.entries(value as PlainFields))
-      packed.set(fieldNumber(field) ?? field, this.pack(item));
+      packed.set(FIELD_NUMBERS.get(field) ?? field, this.pack(item));
     return packed;
   }
 
@@ -147,7 +150,7 @@ export class ReportCodec {
   private unpackNumber(value: number): number | string {
     if (!Number.isInteger(value) || value > MAX_UINT) throw new Malformed();
     if (value >= 0) return value;
-    const word = this.dictionary.wordOf(-1 - value);
+    const word = this.values[-1 - value];
     if (word === undefined) throw new Malformed();
     return word;
   }

@@ -97,20 +97,6 @@ export const MAX_PARTS = 32;
 export const FIRST_KEY_KIND = 21;
 export const LAST_KEY_KIND = 23;
 
-const KINDS: ReadonlySet<string> = new Set<ServiceFrameKind>([
-  'report',
-  'command',
-  'reply',
-  'key',
-  'keyed',
-  'roll',
-  'seat',
-]);
-
-export function isServiceFrame(message: { readonly kind: string }): message is ServiceFrame {
-  return KINDS.has(message.kind);
-}
-
 type Of<K extends ServiceFrameKind> = Extract<ServiceFrame, { kind: K }>;
 
 /** Merged with the codecs of the protocol's messages in codec.ts. */
@@ -168,3 +154,9 @@ export const SERVICE_FRAME_CODECS: { readonly [K in ServiceFrameKind]: Codec<Of<
   },
   seat: SLOT_MESSAGE_CODEC,
 };
+
+const KINDS: ReadonlySet<string> = new Set(Object.keys(SERVICE_FRAME_CODECS));
+
+export function isServiceFrame(message: { readonly kind: string }): message is ServiceFrame {
+  return KINDS.has(message.kind);
+}
