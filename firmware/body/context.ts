@@ -11,27 +11,21 @@ import {
   memberId,
 } from '../../src/protocol/index.ts';
 import type { BodyReport } from '../../src/roles/index.ts';
-import type { Clock } from '../../src/runtime/ports.ts';
+import type { Clock, TimePorts } from '../../src/runtime/ports.ts';
 import { clockTimer, type Timers } from '../platform/timer.ts';
 import { robotCharging } from '../settings/defaults.ts';
 import type { BoardConfig, SwarmConfig } from '../settings/swarm-config.ts';
 
-export interface BodyContext {
+/** A body gets these unchanged. A real board's `onBoard` is also called before it first responds. */
+type Listeners = Omit<ProgramLinkPorts, keyof TimePorts | 'openLink'>;
+
+export interface BodyContext extends Listeners {
   readonly config: SwarmConfig;
   readonly self: MemberIndex;
   readonly clock: Clock;
   readonly timers?: Timers;
-  /** Receives messages about the board for the operator. */
-  onNotice(text: string): void;
-  /** Called when a real board starts or stops responding, and before it first responds. */
-  onBoard?(answers: boolean): void;
   /** Receives the position of a robot that reports one. */
   onSpot?(spot: Spot): void;
-  /** Receives each line that the user's program writes to stderr. */
-  onStderr?(line: string): void;
-  readonly onOutput?: ProgramLinkPorts['onOutput'];
-  readonly onCloseRequest?: ProgramLinkPorts['onCloseRequest'];
-  readonly endReason?: ProgramLinkPorts['endReason'];
   /** Stores whether the robot may be on a pad, for a program that cannot tell. */
   readonly memory?: PadMemory;
   /** Set if the previous incarnation left the robot docked, to continue its charge. */
@@ -64,30 +58,13 @@ export function configuredLeaveMs({ boards }: SwarmConfig, id: string): number |
 }
 
 export function portsOf<Report>(
-  {
-    clock,
-    timers,
-    onNotice,
-    onStderr = () => {},
-    onOutput = () => {},
-    onBoard = () => {},
-    onCloseRequest = () => {},
-    endReason = () => undefined,
-  }: BodyContext,
+  context: BodyContext,
   onReport: (report: Report) => void,
 ): BodyPorts<Report> & ProgramLinkPorts {
-  const makeTimer = (fire: () => void) => clockTimer(clock, fire, timers);
-  return {
-    clock,
-    makeTimer,
-    onReport,
-    onNotice,
-    onStderr,
-    onOutput,
-    onBoard,
-    onCloseRequest,
-    endReason,
-  };
+  const { clock, timers, onNotice, onStderr, onOutput, onBoard, onCloseRequest, endReason } =
+    context;
+  const listeners = { onNotice, onStderr, onOutput, onBoard, onCloseRequest, endReason };
+  return { ...listeners, clock, makeTimer: (fire) => clockTimer(clock, fire, timers), onReport };
 }
 
 /** The ports of a robot that the user's own software drives. */

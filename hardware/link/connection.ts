@@ -3,7 +3,7 @@
  * Tests can also inject the serial port and the GPIO.
  */
 
-import type { Clock, Timer } from '../../src/runtime/ports.ts';
+import type { ReportPorts, TimePorts } from '../../src/runtime/ports.ts';
 import type { Io } from './io.ts';
 import type { SerialStream } from './serial-stream.ts';
 
@@ -13,9 +13,7 @@ export type Connection =
   /** The GPIO pins of the Raspberry Pi that runs this process. */
   | { readonly kind: 'gpio' };
 
-export interface LinkPorts {
-  readonly clock: Clock;
-  makeTimer(fire: () => void): Timer;
+export interface LinkPorts extends TimePorts {
   /** Receives a message for the operator, once per change. */
   onNotice(text: string): void;
   /** Replaces the system's serial ports. Rejects with a user-facing message. */
@@ -24,9 +22,4 @@ export interface LinkPorts {
   openGpio?(): Promise<Io>;
 }
 
-export interface BodyPorts<Report> extends LinkPorts {
-  /** Called on each change of the report, never synchronously from a method of the body. */
-  onReport(report: Report): void;
-  /** Whether the board responds, regardless of other faults. May repeat a value. */
-  onBoard?(answers: boolean): void;
-}
+export interface BodyPorts<Report> extends LinkPorts, ReportPorts<Report> {}

@@ -1,6 +1,6 @@
 /** The interface of a link to a user's program, which either Roost starts or connects by socket. */
 
-import type { Clock, Timer } from '../../src/runtime/ports.ts';
+import type { TimePorts } from '../../src/runtime/ports.ts';
 import type { OutputKind } from '../../src/runtime/software.ts';
 import type { EndReason } from './messages.ts';
 
@@ -27,21 +27,19 @@ export type ProgramConnection =
   /** The path of a Unix socket, and the group whose members may connect to it. */
   | { readonly kind: 'socket'; readonly path: string; readonly group?: string };
 
-export interface ProgramLinkPorts {
-  readonly clock: Clock;
-  makeTimer(fire: () => void): Timer;
+export interface ProgramLinkPorts extends TimePorts {
   /** Receives a message for the operator. */
   onNotice(text: string): void;
   /** Whether the program responds. */
-  onBoard?(answers: boolean): void;
+  readonly onBoard?: ((answers: boolean) => void) | undefined;
   /** A line that the program has written to stderr, for the log. */
-  onStderr?(line: string): void;
+  readonly onStderr?: ((line: string) => void) | undefined;
   /** Like `onStderr` without its rate limit, and with the prints on stdout. Not escaped. */
-  onOutput?(line: string, kind: OutputKind): void;
+  readonly onOutput?: ((line: string, kind: OutputKind) => void) | undefined;
   /** The program asks its member to leave the swarm. Called for each report that does. */
-  onCloseRequest?(): void;
+  readonly onCloseRequest?: (() => void) | undefined;
   /** Why the member is closing the body, if the program must tell that from an ordinary stop. */
-  endReason?(): EndReason | undefined;
+  readonly endReason?: (() => EndReason | undefined) | undefined;
   /** Replaces the link that the connection describes. */
   openLink?(listener: ProgramLinkListener): ProgramLink;
 }

@@ -1,7 +1,7 @@
 /** Measures a member's saves, and tells its role while the disk is slow or has failed. */
 import type { DiskReport, Durable } from '../protocol/index.ts';
 import type { StateStore } from './durable-file.ts';
-import type { Clock, Timer } from './ports.ts';
+import type { TimePorts, Timer } from './ports.ts';
 
 /** The protocol's ordinary back-off covers quicker saves. */
 const SLOW_MS = 400;
@@ -9,10 +9,8 @@ const SLOW_MS = 400;
 const HUNG_MS = 60_000;
 const HUNG = `a save has not finished after ${HUNG_MS / 1000} s`;
 
-interface DiskWatchPorts {
+interface DiskWatchPorts extends TimePorts {
   readonly store: StateStore;
-  readonly clock: Clock;
-  makeTimer(fire: () => void): Timer;
   onReport(report: DiskReport): void;
 }
 

@@ -43,6 +43,12 @@ export interface Timer {
   set(atMs: number | null): void;
 }
 
+/** A clock, and timers that run on it. */
+export interface TimePorts {
+  readonly clock: Clock;
+  makeTimer(fire: () => void): Timer;
+}
+
 /** Uniformly distributed integers in 0 .. 2^32-1. */
 export interface Random {
   uint32(): number;
@@ -54,6 +60,14 @@ export interface Random {
  */
 export interface Store {
   save(bytes: Uint8Array): PromiseLike<void>;
+}
+
+/** What every body needs in order to report to its member. */
+export interface ReportPorts<Report> extends TimePorts {
+  /** Called on each change of the report, never synchronously from a method of the body. */
+  onReport(report: Report): void;
+  /** Whether the board, plug or program responds, regardless of other faults. May repeat a value. */
+  readonly onBoard?: ((answers: boolean) => void) | undefined;
 }
 
 /** A robot's hardware. Reports go to the listener that was passed when it was opened. */

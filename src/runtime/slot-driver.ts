@@ -12,12 +12,10 @@ import {
 import type { Crypto } from '../wire/crypto.ts';
 import { type FrameCodec, MAX_SEQUENCE } from '../wire/frame.ts';
 import { NEWCOMER, type ServiceFrame } from '../wire/service-frames.ts';
-import type { Clock, Random, Store, Timer } from './ports.ts';
+import type { Random, Store, TimePorts, Timer } from './ports.ts';
 import { encodeSlotLedger } from './slots-file.ts';
 
-interface SlotDriverPorts {
-  readonly clock: Clock;
-  readonly makeTimer: (fire: () => void) => Timer;
+interface SlotDriverPorts extends TimePorts {
   readonly random: Random;
   readonly store: Store;
   readonly crypto: Crypto;
