@@ -6,10 +6,10 @@
 import { createHash } from 'node:crypto';
 import { errorMessage } from '../../src/common/format.ts';
 import { GLITCH_MS, type StepReport } from '../../src/roles/index.ts';
+import type { TimePorts } from '../../src/runtime/ports.ts';
 import type { SavedText } from './saved-text.ts';
-import type { WatchPorts } from './silence-watch.ts';
 
-export interface LanePorts extends WatchPorts {
+export interface LanePorts extends TimePorts {
   /** What the function has returned on a pad, perhaps in an earlier run. */
   readonly laneVerdict: SavedText;
   warn(text: string): void;

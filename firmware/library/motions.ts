@@ -1,10 +1,8 @@
 /** Runs a program's motion functions one at a time, and calls `stop` after each has ended. */
 
-import type { Timer } from '../../src/runtime/ports.ts';
+import type { TimePorts, Timer } from '../../src/runtime/ports.ts';
 import { Belongings } from './belongings.ts';
 import { confirmBoards } from './disturbances.ts';
-import { type Call, endCall } from './end-call.ts';
-import type { WatchPorts } from './silence-watch.ts';
 
 const STOP_WITHIN_MS = 3000;
 /** A hung function must not keep the process from exiting. */
@@ -18,8 +16,17 @@ export const FLUSH_MS = 300;
 const FLUSH_PAUSES_MS = [150, 75, 40, 20, 10, 5];
 /** The calls of `stop` prolong the flush, and the bench allows 1.8 s for the whole exit. */
 const MAX_FLUSH_MS = 400;
+/** The time in which a function must end by itself. The Python module has the same times. */
+const GRACE_MS = 500;
+/** The same for one that is in `uninterrupted`, or has been asleep since the interruption. */
+const LONGEST_MS = 3000;
+/** After the cut, a function needs this time to notice that its processes have been killed. */
+const AFTER_CUT_MS = 300;
+/** A function that has not ended may switch the motors on again. */
+const REPEAT_STOP_MS = 100;
+const POLL_MS = 20;
 
-interface MotionPorts extends WatchPorts {
+interface MotionPorts extends TimePorts {
   stopMotors(): unknown;
   /** Logs an exception, and returns one line about it. */
   logError(name: string, error: unknown): string;
@@ -37,6 +44,13 @@ interface Motion {
   disturbance?: Error;
 }
 
+interface Call {
+  readonly name: string;
+  readonly belongings: Belongings;
+  /** Resolves when the function has returned or thrown, and is null from then on. */
+  running: Promise<void> | null;
+}
+
 export class Motions {
   private readonly ports: MotionPorts;
   private readonly stopOverdue: Timer;
@@ -46,7 +60,8 @@ export class Motions {
   private call: Call | null = null;
   /** Resolves when all motions and stops so far have ended. */
   private idle: Promise<unknown> = Promise.resolve();
-  private lastHalt: Promise<unknown> = this.idle;
+  /** Resolves when the motors have stopped after every motion that was cut short. */
+  halted: Promise<unknown> = this.idle;
   private pendingHalts = 0;
   private pendingStops = 0;
   private isExiting = false;
@@ -68,11 +83,6 @@ export class Motions {
   /** No motion is running, and the motors have stopped after any that was cut short. */
   get isAtRest(): boolean {
     return this.newest === null && this.pendingHalts === 0 && this.faults.stopFailed === null;
-  }
-
-  /** Resolves when the motors have stopped after every motion that was cut short. */
-  get halted(): Promise<unknown> {
-    return this.lastHalt;
   }
 
   /**
@@ -103,7 +113,7 @@ export class Motions {
   async halt(): Promise<void> {
     const { newest } = this;
     this.newest = null;
-    this.idle = this.lastHalt = Promise.all([this.idle, this.endCall(newest?.abort)]);
+    this.idle = this.halted = Promise.all([this.idle, this.endCall(newest?.abort)]);
     this.pendingHalts += 1;
     await this.idle;
     this.pendingHalts -= 1;
@@ -175,24 +185,57 @@ export class Motions {
 
   /** Calls `stop` first, and again once the function and all that it has started have ended. */
   private async endCall(abort?: AbortController): Promise<void> {
-    const { call, ports } = this;
+    const { call } = this;
     this.call = null;
     const stopped = this.stop();
     if (call === null) abort?.abort();
     else call.belongings.run(() => abort?.abort());
-    const ended =
-      call &&
-      endCall(call, {
-        ...ports,
-        wait: (ms, done) => this.wait(ms, done),
-        repeatStop: () => this.pendingStops === 0 && void this.stop(),
-        onStuck: (reason) => this.noteStuck(reason),
-      });
-    const hasOutlasted = await ended;
+    const hasOutlasted = await (call && this.windUp(call));
     await Promise.all([stopped, hasOutlasted && this.stop()]);
     if (hasOutlasted) this.setFault('stuck', null);
   }
 
+  /**
+   * Ends a function of the program, together with everything that it has started. Resolves to whether
+   * anything was left after this tick, and so may have driven since.
+   */
+  private async windUp(call: Call): Promise<boolean> {
+    const { ports } = this;
+    const { name, belongings } = call;
+    const { activity, processes, timers, workers, immediates } = belongings;
+    const startMs = ports.clock.nowMs();
+    const onCleared = (line: string): void =>
+      ports.warn(`the timer of ${line} has ended with ${name}(); to keep it, use background()`);
+    let [graceEndMs, stoppedAtMs] = [startMs + GRACE_MS, startMs];
+    let cutAtMs: number | null = null;
+    for (let hasWaited = false; ; hasWaited = true) {
+      const nowMs = ports.clock.nowMs();
+      const isMarked = cutAtMs === null && belongings.uninterrupted > 0;
+      const isAsleep = !!call.running && timers.size > 0 && belongings.activity === activity;
+      if (isMarked || isAsleep) graceEndMs = Math.min(nowMs + GRACE_MS, startMs + LONGEST_MS);
+      if (nowMs >= graceEndMs) cutAtMs ??= nowMs;
+      if (cutAtMs !== null || !isMarked) {
+        // A running function may need its timers in order to notice its signal.
+        if (cutAtMs !== null || !call.running) belongings.clear(onCleared);
+        const hasProcesses = processes.end(cutAtMs === null ? 'SIGTERM' : 'SIGKILL');
+        if (!call.running && !hasProcesses && workers.size + immediates.size === 0)
+          return hasWaited;
+      }
+      if (cutAtMs !== null && nowMs >= cutAtMs + AFTER_CUT_MS)
+        this.noteStuck(
+          call.running
+            ? `${name}() does not return; it must honor its signal`
+            : `${name}() has started something that does not end; end it, or use background()`,
+        );
+      if (nowMs >= stoppedAtMs + REPEAT_STOP_MS) {
+        stoppedAtMs = nowMs;
+        if (this.pendingStops === 0) void this.stop();
+      }
+      await this.wait(POLL_MS, call.running);
+    }
+  }
+
+  /** Only the end of the program can end the call. */
   private noteStuck(reason: string): void {
     if (this.isExiting || this.faults.stuck !== null) return;
     this.setFault('stuck', reason);

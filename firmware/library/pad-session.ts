@@ -3,10 +3,11 @@
 import type { BadField, PadFields, PadOrder } from '../../hardware/program/messages.ts';
 import { parsePadReport } from '../../hardware/program/read-report.ts';
 import { Reported } from '../../hardware/program/reported.ts';
+import type { TimePorts } from '../../src/runtime/ports.ts';
 import type { JoinEnd, JoinedMember } from './member-link.ts';
 import { readReport, throwIfMistake } from './reports.ts';
 import { Session } from './session.ts';
-import { SilenceWatch, type WatchPorts } from './silence-watch.ts';
+import { SilenceWatch } from './silence-watch.ts';
 
 /** Whether power may flow, and for how long unless the command is renewed. */
 export type Power = { readonly on: true; readonly forMs: number } | { readonly on: false };
@@ -25,7 +26,7 @@ export interface SwarmPad {
   close(): Promise<void>;
 }
 
-interface PadPorts extends WatchPorts {
+interface PadPorts extends TimePorts {
   write(line: string): void;
   warn(text: string): void;
 }

@@ -3,9 +3,8 @@
  * so only a restart recovers from a lost port. The Python module has the same times.
  */
 
-import type { Timer } from '../../src/runtime/ports.ts';
+import type { TimePorts, Timer } from '../../src/runtime/ports.ts';
 import { countIn, type SavedText } from './saved-text.ts';
-import type { WatchPorts } from './silence-watch.ts';
 
 const LASTING_MS = 20_000;
 const MAX_PAUSE_MS = 600_000;
@@ -17,7 +16,7 @@ export interface RestartPorts {
 }
 
 export class Restarts {
-  private readonly ports: RestartPorts & WatchPorts;
+  private readonly ports: RestartPorts & TimePorts;
   private readonly startedAtMs: number;
   private readonly count: number;
   private readonly failingSinceMs = new Map<string, number>();
@@ -25,7 +24,7 @@ export class Restarts {
   private fault: string | null = null;
   private isExiting = false;
 
-  constructor(ports: RestartPorts & WatchPorts) {
+  constructor(ports: RestartPorts & TimePorts) {
     this.ports = ports;
     this.startedAtMs = ports.clock.nowMs();
     this.count = countIn(ports.restarts);

@@ -8,9 +8,10 @@ import { truncateText } from '../../hardware/program/report-text.ts';
 import { joinProblems, Reported } from '../../hardware/program/reported.ts';
 import { errorMessage } from '../../src/common/format.ts';
 import { MAX_CRASHES, placeFrom } from '../../src/roles/index.ts';
+import type { TimePorts } from '../../src/runtime/ports.ts';
 import type { JoinEnd, JoinedMember } from './member-link.ts';
 import { robotReportReader, throwIfMistake } from './reports.ts';
-import { SilenceWatch, type WatchPorts } from './silence-watch.ts';
+import { SilenceWatch } from './silence-watch.ts';
 
 /** A turn on a pad: from the call to approach until the robot is clear of the pad. */
 export interface Turn {
@@ -126,7 +127,7 @@ export class Robot {
   }
 
   /** Makes the battery unknown if its regular reports stop. The caller closes the watch. */
-  watchBattery(ports: WatchPorts): SilenceWatch {
+  watchBattery(ports: TimePorts): SilenceWatch {
     this.watch ??= new SilenceWatch('battery', ports, (field) => this.say({}, [field]));
     return this.watch;
   }

@@ -1,8 +1,7 @@
 /** Polls a program's sensor functions. They take turns, because they may share a bus. */
 
 import { GLITCH_MS } from '../../src/roles/index.ts';
-import type { Timer } from '../../src/runtime/ports.ts';
-import type { WatchPorts } from './silence-watch.ts';
+import type { TimePorts, Timer } from '../../src/runtime/ports.ts';
 
 const POLL_MS = 200;
 const TIMEOUT_MS = 5000;
@@ -19,7 +18,7 @@ export interface Sensor {
 }
 
 export class Sensors {
-  private readonly ports: WatchPorts;
+  private readonly ports: TimePorts;
   private readonly sensors: readonly Sensor[];
   private readonly roundTimer: Timer;
   private readonly turnTimer: Timer;
@@ -29,7 +28,7 @@ export class Sensors {
   private nextRound = Promise.withResolvers<void>();
   private endTurn = (): void => {};
 
-  constructor(sensors: readonly Sensor[], ports: WatchPorts) {
+  constructor(sensors: readonly Sensor[], ports: TimePorts) {
     this.sensors = sensors;
     this.ports = ports;
     this.roundTimer = ports.makeTimer(() => void this.readAll());

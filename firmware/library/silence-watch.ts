@@ -8,17 +8,12 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import type { BadField } from '../../hardware/program/messages.ts';
-import type { Clock, Timer } from '../../src/runtime/ports.ts';
+import type { Clock, TimePorts, Timer } from '../../src/runtime/ports.ts';
 
 const MIN_REPEATS = 10;
 export const MIN_SILENCE_MS = 60_000;
 /** The allowed silence, as a multiple of the longest gap so far. */
 const GAPS = 10;
-
-export interface WatchPorts {
-  readonly clock: Clock;
-  makeTimer(fire: () => void): Timer;
-}
 
 export class SilenceWatch {
   private readonly key: string;
@@ -33,7 +28,7 @@ export class SilenceWatch {
   private isStale = false;
   private isOpen = true;
 
-  constructor(key: string, ports: WatchPorts, onStale: (field: BadField) => void) {
+  constructor(key: string, ports: TimePorts, onStale: (field: BadField) => void) {
     this.key = key;
     this.clock = ports.clock;
     this.timer = ports.makeTimer(() => {

@@ -2,8 +2,7 @@
 
 import type { Spot } from '../../hardware/program/messages.ts';
 import type { WayPermit, WayState } from '../../src/roles/index.ts';
-import type { Timer } from '../../src/runtime/ports.ts';
-import type { WatchPorts } from './silence-watch.ts';
+import type { TimePorts, Timer } from '../../src/runtime/ports.ts';
 
 /** A robot that queues for a free pad is called within this time, and need not move aside first. */
 export const CALLED_WITHIN_MS = 500;
@@ -11,7 +10,7 @@ const TIMEOUT_MS = 120_000;
 const CARRIED_METERS = 0.3;
 const RETRY_MS = { first: 5000, max: 60_000 } as const;
 
-interface WayPorts extends WatchPorts {
+interface WayPorts extends TimePorts {
   /** Resolves to whether the move ran to its end, and rejects if it has failed. */
   move(pad: string, isNext: () => boolean): Promise<boolean>;
   halt(): void;
