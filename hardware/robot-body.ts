@@ -8,7 +8,7 @@
 
 import { errorMessage } from '../src/common/format.ts';
 import type { BodyCommand, BodyReport } from '../src/roles/index.ts';
-import { problemFields, withCode } from '../src/roles/index.ts';
+import { type DockState, problemFields, withCode } from '../src/roles/index.ts';
 import type { Body, Timer } from '../src/runtime/ports.ts';
 import type { RobotBoard } from './board/board.ts';
 import { DEFAULTS } from './board/complete.ts';
@@ -17,6 +17,7 @@ import { batteryAdvice } from './drivers/battery-advice.ts';
 import { BatteryEstimate } from './drivers/battery-estimate.ts';
 import { BatteryGauge } from './drivers/battery-gauge.ts';
 import { type Drive, guardedMotorPins } from './drivers/drive.ts';
+import type { LedPattern } from './drivers/led-patterns.ts';
 import type { BoardLink, LinkPlan, LiveBoard } from './link/board-link.ts';
 import type { BodyPorts, Connection } from './link/connection.ts';
 import { NO_DEAD_MAN } from './link/dead-man.ts';
@@ -25,7 +26,6 @@ import { openBoardLink } from './link/open.ts';
 import type { PadMemory } from './program/own-robot.ts';
 import { ReportQueue } from './report-queue.ts';
 import { openRobotDevices, type RobotDevices } from './robot/devices.ts';
-import { ledPattern } from './robot/led-pattern.ts';
 import { Motion } from './robot/motion.ts';
 
 /** A connected board responds within this time. An Uno boots for 2 s after its port is opened. */
@@ -34,7 +34,7 @@ const STARTUP_TIMEOUT_MS = 4000;
 const FIRST_READING_MS = 1500;
 const BATTERY_EVERY_MS = 200;
 
-interface RobotPorts extends BodyPorts<BodyReport> {
+interface RobotPorts extends BodyPorts<BodyReport>, BatteryOptions {
   /** Only the bench sets it, because it can stop the robot halfway. The body clears it. */
   readonly memory?: PadMemory | undefined;
 }
@@ -47,16 +47,15 @@ export async function openRobotBody(
   connection: Connection,
   board: RobotBoard,
   ports: RobotPorts,
-  batteryOptions: BatteryOptions = {},
 ): Promise<Body> {
-  const body = new RobotBody(board, ports, batteryOptions);
+  const body = new RobotBody(board, ports);
   try {
     body.join(await openBoardLink(connection, robotPlan(board), ports, body));
   } catch (error) {
     await body.close();
     throw error;
   }
-  await body.ready;
+  await body.ready.promise;
   return body;
 }
 
@@ -71,10 +70,9 @@ export function robotPlan({ model, deadMan, drive }: RobotBoard): LinkPlan {
 class RobotBody implements Body {
   readonly undockMs: number;
   /** Resolves when the first report is available. */
-  readonly ready: Promise<void>;
+  readonly ready = Promise.withResolvers<void>();
   private readonly board: RobotBoard;
   private readonly ports: RobotPorts;
-  private readonly batteryOptions: BatteryOptions;
   private readonly estimate: BatteryEstimate;
   private readonly motion: Motion;
   private readonly grantEveryMs: number;
@@ -93,14 +91,12 @@ class RobotBody implements Body {
   private commanded: BodyCommand['do'] | null = null;
   /** Null until the first report is known. */
   private reports: ReportQueue | null = null;
-  private resolveReady: (() => void) | null = null;
   private remembersPad: boolean;
   private isOpen = true;
 
-  constructor(board: RobotBoard, ports: RobotPorts, batteryOptions: BatteryOptions) {
+  constructor(board: RobotBoard, ports: RobotPorts) {
     this.board = board;
     this.ports = ports;
-    this.batteryOptions = batteryOptions;
     this.undockMs = board.drive.leaveMs;
     this.estimate = new BatteryEstimate(board.battery);
     this.remembersPad = Boolean(ports.memory?.remembered?.[0]);
@@ -118,9 +114,6 @@ class RobotBody implements Body {
     this.reportTimer = ports.makeTimer(() =>
       this.reports?.deliver((report) => ports.onReport(report)),
     );
-    this.ready = new Promise((resolve) => {
-      this.resolveReady = resolve;
-    });
     this.startupTimer = ports.makeTimer(() => this.handleStartupTimeout());
     this.startupTimer.set(ports.clock.nowMs() + STARTUP_TIMEOUT_MS);
     const advice = batteryAdvice(board.battery);
@@ -164,14 +157,13 @@ class RobotBody implements Body {
 
   onUp(live: LiveBoard): void {
     if (!this.isOpen) return;
-    const { board, ports, batteryOptions } = this;
+    const { board, ports } = this;
     this.gauge = new BatteryGauge(board.battery, ports.clock.nowMs(), this.estimate);
     try {
-      this.devices = openRobotDevices(live, board, ports, () => this.update(), batteryOptions);
+      this.devices = openRobotDevices(live, board, ports, () => this.update(), ports);
     } catch (error) {
       // The board is a different model than its file says, with fewer pins.
-      const text = errorMessage(error);
-      this.onDown(`cannot configure the board as its board file specifies: ${text}`);
+      this.onDown(`cannot configure the board as its board file specifies: ${errorMessage(error)}`);
       return;
     }
     if (live.deadMan.kind === 'none') ports.onNotice(noDeadMan(board));
@@ -222,8 +214,7 @@ class RobotBody implements Body {
     this.hasPosition = true;
     this.motion.boardUp(closed);
     this.checkReady();
-    if (this.resolveReady !== null)
-      this.startupTimer.set(this.ports.clock.nowMs() + FIRST_READING_MS);
+    if (this.reports === null) this.startupTimer.set(this.ports.clock.nowMs() + FIRST_READING_MS);
   }
 
   private pollBattery(): void {
@@ -263,7 +254,7 @@ class RobotBody implements Body {
       }
     }
     if (place === 'away' && this.remembersPad) this.forgetPad();
-    devices?.led?.show(ledPattern({ fault, place, commanded: this.commanded }));
+    devices?.led?.show(fault === null ? ledPattern(place, this.commanded) : 'fault');
     this.motionTimer.set(motion.nextMs());
     this.reports?.add(this.report());
     this.reportTimer.set(nowMs);
@@ -285,7 +276,7 @@ class RobotBody implements Body {
   }
 
   private checkReady(): void {
-    if (!this.hasPosition || this.resolveReady === null) return;
+    if (!this.hasPosition || this.reports !== null) return;
     const { percent, alarm } = this.gauge!.state();
     if (percent !== null || alarm !== null) this.markReady();
   }
@@ -301,9 +292,14 @@ class RobotBody implements Body {
   private markReady(): void {
     this.reports ??= new ReportQueue(this.report());
     this.startupTimer.set(null);
-    this.resolveReady?.();
-    this.resolveReady = null;
+    this.ready.resolve();
   }
+}
+
+/** The body knows only its dock state and its last command, not the phase. */
+export function ledPattern(place: DockState, commanded: BodyCommand['do'] | null): LedPattern {
+  if (place !== 'away') return place === 'docked' ? 'solid' : 'fast';
+  return commanded === 'wait' || commanded === 'stop' ? 'double' : 'slow';
 }
 
 function noDeadMan({ model }: RobotBoard): string {

@@ -8,15 +8,9 @@
 
 import { likelyChemistries, type RatedPack } from '../board/chemistry.ts';
 import { percentsOfVolts } from './battery-curve.ts';
+import type { BatteryReading } from './battery-sensor.ts';
 import { CoulombCounter } from './coulomb.ts';
 import { approach } from './smoothing.ts';
-
-interface BatterySample {
-  readonly volts: number;
-  /** Positive into the battery; null without a sensor. */
-  readonly amps: number | null;
-  readonly atMs: number;
-}
 
 interface StatedPack extends RatedPack {
   readonly workingVolts?: number;
@@ -35,7 +29,8 @@ const SAG_MS = 2000;
 export class BatteryEstimate {
   private readonly pack: StatedPack;
   private readonly counter: CoulombCounter;
-  private charge: number | null = null;
+  /** 0..100 with fractions, or null before the first sample. */
+  percent: number | null = null;
   private lastMs = Number.NEGATIVE_INFINITY;
   private sagUntilMs = Number.NEGATIVE_INFINITY;
 
@@ -44,27 +39,22 @@ export class BatteryEstimate {
     this.counter = new CoulombCounter(pack);
   }
 
-  /** 0..100 with fractions, or null before the first sample. */
-  get percent(): number | null {
-    return this.charge;
-  }
-
   /** `driving` means that the motors ran since the previous sample. Stale samples are ignored. */
-  note({ volts, amps, atMs }: BatterySample, driving: boolean): void {
+  note({ volts, amps, atMs }: Omit<BatteryReading, 'raw'>, driving: boolean): void {
     if (atMs <= this.lastMs) return;
     const sinceMs = atMs - this.lastMs;
     this.lastMs = atMs;
     if (driving) this.sagUntilMs = atMs + SAG_MS;
-    if (amps !== null) this.charge = this.counter.note({ volts, amps, atMs });
-    else if (this.charge === null || atMs >= this.sagUntilMs) this.noteVolts(volts, sinceMs);
+    if (amps !== null) this.percent = this.counter.note({ volts, amps, atMs });
+    else if (this.percent === null || atMs >= this.sagUntilMs) this.noteVolts(volts, sinceMs);
   }
 
   private noteVolts(volts: number, sinceMs: number): void {
     const { pack } = this;
     const levels = percentsOfVolts(volts, pack, likelyChemistries(pack), pack.workingVolts);
     const shown = Math.min(...levels);
-    const before = this.charge ?? shown;
+    const before = this.percent ?? shown;
     const isStep = Math.abs(shown - before) >= STEP_PERCENT;
-    this.charge = isStep ? shown : approach(before, shown, sinceMs / SMOOTH_MS);
+    this.percent = isStep ? shown : approach(before, shown, sinceMs / SMOOTH_MS);
   }
 }

@@ -30,18 +30,14 @@ const UNMEASURED = 2;
 export class BatteryResistance {
   private readonly typicalOhms: number;
   private readonly minStepAmps: number;
-  private learnedOhms: number;
+  ohms: number;
   private steps = 0;
   private before: LoadPoint | null = null;
 
   constructor(battery: { readonly fullVolts: number; readonly capacityAh: number }) {
     this.typicalOhms = (TYPICAL * battery.fullVolts) / battery.capacityAh;
     this.minStepAmps = MIN_STEP_PER_AH * battery.capacityAh;
-    this.learnedOhms = this.typicalOhms;
-  }
-
-  get ohms(): number {
-    return this.learnedOhms;
+    this.ohms = this.typicalOhms;
   }
 
   /** How much more a lasting current may shift the voltage per amp, mainly through diffusion. */
@@ -51,7 +47,7 @@ export class BatteryResistance {
 
   /** The voltage that the battery would have without its load. */
   restingVolts(point: LoadPoint): number {
-    return point.volts - point.amps * this.learnedOhms;
+    return point.volts - point.amps * this.ohms;
   }
 
   note(point: LoadPoint): void {
@@ -64,6 +60,6 @@ export class BatteryResistance {
     // Voltage and current are not sampled together, so discard a step that only one of them saw.
     if (ohms < this.typicalOhms * LOWEST || ohms > this.typicalOhms * HIGHEST) return;
     this.steps += 1;
-    this.learnedOhms += Math.max(WEIGHT, 1 / this.steps) * (ohms - this.learnedOhms);
+    this.ohms += Math.max(WEIGHT, 1 / this.steps) * (ohms - this.ohms);
   }
 }

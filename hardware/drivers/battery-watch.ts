@@ -12,14 +12,7 @@
 
 import type { BatteryBoard } from '../board/board.ts';
 import { CHEMISTRIES, likelyChemistries } from '../board/chemistry.ts';
-
-interface WatchedReading {
-  readonly volts: number;
-  /** The raw ADC value. */
-  readonly raw: number;
-  readonly amps: number | null;
-  readonly atMs: number;
-}
+import type { BatteryReading } from './battery-sensor.ts';
 
 type Battery = Pick<
   BatteryBoard,
@@ -53,14 +46,15 @@ const HOUR_MS = 3_600_000;
 export class BatteryWatch {
   private readonly battery: Battery;
   private readonly frozenAh: number;
-  private last: WatchedReading | null = null;
+  private last: BatteryReading | null = null;
   private silentMs = 0;
   private polledMs: number;
   private outsideSinceMs: number | null = null;
   private jumpsMs: number[] = [];
   private sameDrivenMs = 0;
   private sameFlowedAh = 0;
-  private faultMessage: string | null = null;
+  /** The sensor's fault as a message, or null. */
+  fault: string | null = null;
   private symptomMs = Number.NEGATIVE_INFINITY;
 
   constructor(battery: Battery, nowMs: number) {
@@ -70,13 +64,8 @@ export class BatteryWatch {
     this.polledMs = nowMs;
   }
 
-  /** The sensor's fault as a message, or null. */
-  get fault(): string | null {
-    return this.faultMessage;
-  }
-
   /** Returns whether the reading is usable. `driving`: the motors ran since the previous one. */
-  note(reading: WatchedReading, driving: boolean): boolean {
+  note(reading: BatteryReading, driving: boolean): boolean {
     const { last } = this;
     if (last !== null && reading.atMs <= last.atMs) return false;
     this.last = reading;
@@ -87,9 +76,9 @@ export class BatteryWatch {
       this.checkJump(last, reading);
       this.checkStuck(last, reading, driving);
     }
-    this.clearFaultIfQuiet(reading.atMs);
+    if (reading.atMs - this.symptomMs >= RECOVERY_MS) this.fault = null;
     const jumpedMs = this.jumpsMs[this.jumpsMs.length - 1] ?? Number.NEGATIVE_INFINITY;
-    return this.faultMessage === null && !outside && reading.atMs - jumpedMs >= AFTER_JUMP_MS;
+    return this.fault === null && !outside && reading.atMs - jumpedMs >= AFTER_JUMP_MS;
   }
 
   /** Records a poll without a reading. `reason` is the driver's fault, if it has one. */
@@ -101,7 +90,7 @@ export class BatteryWatch {
       this.raiseFault('the battery sensor is not responding', nowMs);
   }
 
-  private isOutside({ volts, atMs }: WatchedReading): boolean {
+  private isOutside({ volts, atMs }: BatteryReading): boolean {
     const { lowestVolts, highestVolts } = this.battery;
     if (volts >= lowestVolts && volts <= highestVolts) {
       this.outsideSinceMs = null;
@@ -118,7 +107,7 @@ export class BatteryWatch {
     return true;
   }
 
-  private checkJump(before: WatchedReading, { volts, atMs }: WatchedReading): void {
+  private checkJump(before: BatteryReading, { volts, atMs }: BatteryReading): void {
     const { emptyVolts, fullVolts } = this.battery;
     this.jumpsMs = this.jumpsMs.filter((jumpMs) => atMs - jumpMs < JUMPS_WITHIN_MS);
     const jumpVolts = Math.max(JUMP_SHARE * (fullVolts - emptyVolts), MIN_JUMP_OF_FULL * fullVolts);
@@ -133,7 +122,7 @@ export class BatteryWatch {
     );
   }
 
-  private checkStuck(before: WatchedReading, reading: WatchedReading, driving: boolean): void {
+  private checkStuck(before: BatteryReading, reading: BatteryReading, driving: boolean): void {
     const { fullVolts } = this.battery;
     const { raw, volts, amps, atMs } = reading;
     // A full battery is charged at constant voltage, so its reading may legitimately stay constant.
@@ -156,12 +145,7 @@ export class BatteryWatch {
 
   private raiseFault(what: string, atMs: number): void {
     // Keep the first message while the fault lasts, or its numbers would change with each reading.
-    this.faultMessage ??= what;
+    this.fault ??= what;
     this.symptomMs = atMs;
-  }
-
-  private clearFaultIfQuiet(atMs: number): void {
-    if (this.faultMessage === null || atMs - this.symptomMs < RECOVERY_MS) return;
-    this.faultMessage = null;
   }
 }

@@ -6,15 +6,10 @@
  * on the injected clock.
  */
 
-import type { Clock, Timer } from '../../src/runtime/ports.ts';
+import type { TimePorts } from '../../src/runtime/ports.ts';
 import type { ContactBoard } from '../board/board.ts';
 import type { LiveBoard } from '../link/board-link.ts';
 import { devicePin, levelValue } from '../link/pins.ts';
-
-export interface DriverPorts {
-  readonly clock: Clock;
-  makeTimer(fire: () => void): Timer;
-}
 
 export interface Contact {
   /** The debounced state; null until the board has reported the level. */
@@ -30,7 +25,7 @@ export interface Contact {
 export function openContact(
   { io }: Pick<LiveBoard, 'io'>,
   board: ContactBoard,
-  { clock, makeTimer }: DriverPorts,
+  { clock, makeTimer }: TimePorts,
   onChange: () => void,
 ): Contact {
   const pin = devicePin(board.pin);

@@ -5,10 +5,10 @@
  */
 
 import { sum } from '../../src/common/sum.ts';
+import type { TimePorts } from '../../src/runtime/ports.ts';
 import type { AnalogCurrentBoard } from '../board/board.ts';
 import type { LiveBoard } from '../link/board-link.ts';
 import { analogChannel } from '../link/pins.ts';
-import type { DriverPorts } from './contact.ts';
 
 export interface CurrentSensor {
   /** Null before the first sample, and while the samples are invalid. */
@@ -20,7 +20,7 @@ export interface CurrentSensor {
 
 /** 150 ms at the link's sampling rate. */
 const AVERAGED = 3;
-const FULL_SCALE = 1023;
+export const FULL_SCALE = 1023;
 /** A working ACS712 stays clear of both rails. A rail means a loose wire or an overload. */
 const LOW_EDGE = 3;
 const HIGH_EDGE = FULL_SCALE - 3;
@@ -34,7 +34,7 @@ const STALE_MS = 2000;
 export function openAnalogCurrent(
   { io }: Pick<LiveBoard, 'io'>,
   board: AnalogCurrentBoard,
-  { clock }: Pick<DriverPorts, 'clock'>,
+  { clock }: Pick<TimePorts, 'clock'>,
   onReading: () => void,
 ): CurrentSensor {
   const channel = analogChannel(board.pin);
@@ -63,11 +63,10 @@ export function openAnalogCurrent(
 
   return {
     amps() {
-      const average = mean(samples);
       // One sample at a rail makes the average meaningless.
       const atEdge = samples.some((sample) => sample < LOW_EDGE || sample > HIGH_EDGE);
-      if (average === null || atEdge || currentFault() !== null) return null;
-      return ampsOf(average, board);
+      if (samples.length === 0 || atEdge || currentFault() !== null) return null;
+      return ampsOf(sum(samples) / samples.length, board);
     },
     get fault() {
       return currentFault();
@@ -85,9 +84,4 @@ export function ampsOf(
 ): number {
   const volts = (sample / FULL_SCALE) * board.referenceVolts;
   return (volts - board.zeroVolts) / board.voltsPerAmp;
-}
-
-function mean(samples: readonly number[]): number | null {
-  if (samples.length === 0) return null;
-  return sum(samples) / samples.length;
 }

@@ -6,9 +6,9 @@
 
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { TimePorts } from '../../src/runtime/ports.ts';
 import type { HwmonBoard } from '../board/board.ts';
 import type { VoltsReading } from './battery-sensor.ts';
-import type { DriverPorts } from './contact.ts';
 import type { Ina219 } from './ina219.ts';
 
 /** Access to the hwmon files. Tests replace it. */
@@ -32,7 +32,7 @@ const RETRY_MS = 1000;
 /** `onReading` is called after each reading, and when the chip disappears. */
 export function openHwmon(
   { chip }: HwmonBoard,
-  { clock, makeTimer }: DriverPorts,
+  { clock, makeTimer }: TimePorts,
   onReading: () => void,
   hwmon: HwmonFiles = SYSTEM_HWMON,
 ): Ina219 {

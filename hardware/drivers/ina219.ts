@@ -10,11 +10,11 @@
  * 2.5), a "too few bytes" string with stale data (2.3, 2.4), or no reply.
  */
 
+import type { TimePorts } from '../../src/runtime/ports.ts';
 import type { Ina219Board } from '../board/board.ts';
 import type { LiveBoard } from '../link/board-link.ts';
 import type { Io } from '../link/io.ts';
 import type { VoltageSensor, VoltsReading } from './battery-sensor.ts';
-import type { DriverPorts } from './contact.ts';
 import type { CurrentSensor } from './current.ts';
 
 export interface Ina219 extends VoltageSensor, CurrentSensor {}
@@ -55,7 +55,7 @@ const TOO_FEW = /too few bytes/i;
 export function openIna219(
   { io }: Pick<LiveBoard, 'io'>,
   { address, shuntOhms }: Ina219Board,
-  { clock, makeTimer }: DriverPorts,
+  { clock, makeTimer }: TimePorts,
   onReading: () => void,
 ): Ina219 {
   const bus = io as I2cIo;

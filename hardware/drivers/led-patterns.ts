@@ -30,20 +30,6 @@ export const LED_BEATS: Readonly<Record<LedPattern, Beats | null>> = {
   fault: sos,
 };
 
-/** The pattern for each phase of a robot or a pad. */
-export const LED_OF_PHASE = {
-  working: 'slow',
-  free: 'slow',
-  requesting: 'double',
-  waiting: 'double',
-  resting: 'double',
-  approaching: 'fast',
-  leaving: 'fast',
-  charging: 'solid',
-  leased: 'solid',
-  fault: 'fault',
-} as const satisfies Readonly<Record<string, LedPattern>>;
-
 /**
  * The LED's state `sinceMs` into the pattern, and how long it lasts (null for a constant pattern).
  */

@@ -5,10 +5,10 @@
  * its blinking uses the system clock and continues after the board is gone.
  */
 
+import type { TimePorts } from '../../src/runtime/ports.ts';
 import type { LedBoard } from '../board/board.ts';
 import type { LiveBoard } from '../link/board-link.ts';
 import { devicePin, levelValue } from '../link/pins.ts';
-import type { DriverPorts } from './contact.ts';
 import { type LedPattern, ledAt } from './led-patterns.ts';
 
 export interface StatusLed {
@@ -21,7 +21,7 @@ export interface StatusLed {
 export function openStatusLed(
   { io }: Pick<LiveBoard, 'io'>,
   { pin, lit }: LedBoard,
-  { clock, makeTimer }: DriverPorts,
+  { clock, makeTimer }: TimePorts,
 ): StatusLed {
   const number = devicePin(pin);
   const litValue = levelValue(lit);

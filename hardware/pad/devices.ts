@@ -1,11 +1,12 @@
 /** Opens a pad's devices on a connected board, with the relay open, and reads them together. */
 
+import type { TimePorts } from '../../src/runtime/ports.ts';
 import type { CurrentBoard, PadBoard } from '../board/board.ts';
-import { type Contact, type DriverPorts, openContact } from '../drivers/contact.ts';
+import { type Contact, openContact } from '../drivers/contact.ts';
 import { type CurrentSensor, openAnalogCurrent } from '../drivers/current.ts';
 import { openHwmon } from '../drivers/hwmon.ts';
 import { openIna219 } from '../drivers/ina219.ts';
-import { openRelay, type Relay } from '../drivers/relay.ts';
+import { Relay } from '../drivers/relay.ts';
 import { openStatusLed, type StatusLed } from '../drivers/status-led.ts';
 import type { LiveBoard } from '../link/board-link.ts';
 import type { PadReadings } from './pad-machine.ts';
@@ -23,11 +24,11 @@ export interface PadDevices {
 export function openPadDevices(
   live: LiveBoard,
   board: PadBoard,
-  ports: DriverPorts,
+  ports: TimePorts,
   onChange: () => void,
 ): PadDevices {
   // The relay comes first, so that it opens as early as possible.
-  const relay = openRelay(live, board.relay, ports, onChange);
+  const relay = new Relay(live, board.relay, ports, onChange);
   const contact = board.contact && openContact(live, board.contact, ports, onChange);
   const current = board.current && openCurrent(live, board.current, ports, onChange);
   const led = board.led && openStatusLed(live, board.led, ports);
@@ -59,7 +60,7 @@ export function openPadDevices(
 function openCurrent(
   live: LiveBoard,
   board: CurrentBoard,
-  ports: DriverPorts,
+  ports: TimePorts,
   onReading: () => void,
 ): CurrentSensor {
   switch (board.kind) {

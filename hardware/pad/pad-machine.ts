@@ -10,7 +10,7 @@
 import type { PadCommand, PadReport } from '../../src/roles/index.ts';
 import { problemFields, withCode } from '../../src/roles/index.ts';
 import type { LedPattern } from '../drivers/led-patterns.ts';
-import type { RelayFault } from '../drivers/relay-watch.ts';
+import type { RelayFault } from '../drivers/relay.ts';
 import { GRANT_EVERY_MS } from '../link/grants.ts';
 import { type CurrentLimits, PadCurrent } from './pad-current.ts';
 import { FlapWatch, PAD_MESSAGES, PadFaults } from './pad-faults.ts';

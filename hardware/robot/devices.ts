@@ -1,9 +1,10 @@
 /** Opens a robot's devices on a connected board, with the motors off, and closes them together. */
 
+import type { TimePorts } from '../../src/runtime/ports.ts';
 import type { RobotBoard } from '../board/board.ts';
 import { type BatteryOptions, openBattery } from '../drivers/battery.ts';
 import type { BatterySensor } from '../drivers/battery-sensor.ts';
-import { type Contact, type DriverPorts, openContact } from '../drivers/contact.ts';
+import { type Contact, openContact } from '../drivers/contact.ts';
 import { type CurrentSensor, openAnalogCurrent } from '../drivers/current.ts';
 import { type DriveMotors, openDrive } from '../drivers/drive.ts';
 import { openStatusLed, type StatusLed } from '../drivers/status-led.ts';
@@ -25,7 +26,7 @@ export interface RobotDevices {
 export function openRobotDevices(
   live: LiveBoard,
   board: RobotBoard,
-  ports: DriverPorts,
+  ports: TimePorts,
   onChange: () => void,
   batteryOptions: BatteryOptions,
 ): RobotDevices {

@@ -33,19 +33,7 @@ type Move =
       readonly wasAway: boolean;
     };
 
-type FaultKind = 'board' | 'stuck' | 'current' | 'dead-man' | 'taken';
-
-const FAULT_CODES: Readonly<Record<FaultKind, AlarmCode>> = {
-  board: 'board-unavailable',
-  stuck: 'stuck-on-pad',
-  current: 'motor-overcurrent',
-  'dead-man': 'dead-man-tripped',
-  taken: 'lifted-off-pad',
-};
-
-interface Fault {
-  readonly kind: FaultKind;
-  readonly text: string;
+interface Fault extends Alarm {
   /** When the fault clears automatically; null for never. */
   readonly untilMs: number | null;
 }
@@ -62,16 +50,18 @@ export const FLICKER_MS = 800;
 /** Time for an operator who sets the robot on a pad to take their hands away. */
 export const SET_DOWN_MS = 3000;
 const TAKEN: Fault = {
-  kind: 'taken',
-  text: 'lifted off the pad or pushed away: the dock contact stayed open; put the robot back on a pad, or run roost resume',
+  code: 'lifted-off-pad',
+  reason:
+    'lifted off the pad or pushed away: the dock contact stayed open; put the robot back on a pad, or run roost resume',
   untilMs: null,
 };
 
 export class Motion {
   private readonly limits: MotionLimits;
   private move: Move | null = null;
-  private where: DockState = 'docked';
-  /** `where` is based on the contact, or on what the bench has saved. */
+  /** `docked` until the board has been up, because the robot may be on a pad. */
+  place: DockState = 'docked';
+  /** `place` is based on the contact, or on what the bench has saved. */
   private hasPosition = false;
   /**
    * The contact is open and nothing was commanded yet. The robot may have been switched off during
@@ -112,24 +102,19 @@ export class Motion {
     return this.move.kind === 'approach' ? 'forward' : 'backward';
   }
 
-  /** `docked` until the board has been up, because the robot may be on a pad. */
-  get place(): DockState {
-    return this.where;
-  }
-
   /** Marks a `docked` that the contact does not back, because the board is down. */
   get placeFlags(): Pick<BodyReport, 'isPlaceGuessed' | 'isPlaceRemembered'> {
-    if (this.where !== 'docked' || this.isClosed) return {};
+    if (this.place !== 'docked' || this.isClosed) return {};
     return this.hasPosition ? { isPlaceRemembered: true } : { isPlaceGuessed: true };
   }
 
   get fault(): string | null {
-    return this.activeFault?.text ?? null;
+    return this.activeFault?.reason ?? null;
   }
 
   get codedFault(): Alarm | null {
     const { activeFault } = this;
-    return activeFault && { code: FAULT_CODES[activeFault.kind], reason: activeFault.text };
+    return activeFault && { code: activeFault.code, reason: activeFault.reason };
   }
 
   /** The board has connected. `closed` is the state of the dock contact. */
@@ -137,13 +122,13 @@ export class Motion {
     this.halt();
     this.activeFault = null;
     this.isClosed = closed;
-    if (closed) this.where = 'docked';
+    if (closed) this.place = 'docked';
     else if (!this.hasPosition) {
-      this.where = 'away';
+      this.place = 'away';
       this.mayBeHalfWay = true;
     }
     // Moved while the board was down, but perhaps only slightly.
-    else if (this.where === 'docked') this.where = 'leaving';
+    else if (this.place === 'docked') this.place = 'leaving';
     this.hasPosition = true;
   }
 
@@ -152,7 +137,7 @@ export class Motion {
     this.halt();
     this.isClosed = null;
     this.takenAtMs = null;
-    this.activeFault = { kind: 'board', text: reason, untilMs: null };
+    this.activeFault = { code: 'board-unavailable', reason, untilMs: null };
   }
 
   command(command: BodyCommand, nowMs: number): void {
@@ -194,7 +179,7 @@ export class Motion {
     this.isClosed = closed;
     if (closed) this.takenAtMs = null;
     const { move, activeFault } = this;
-    if (activeFault?.kind === 'taken' && closed !== was)
+    if (activeFault?.code === 'lifted-off-pad' && closed !== was)
       this.activeFault = { ...activeFault, untilMs: closed ? nowMs + SET_DOWN_MS : null };
     if (move?.kind === 'approach') {
       if (closed) this.arrive('docked');
@@ -202,8 +187,8 @@ export class Motion {
       const openSinceMs = closed ? null : (move.openSinceMs ?? nowMs);
       this.move = { ...move, openSinceMs };
     } else if (closed) {
-      if (this.where === 'away') this.isSetDown = true;
-      this.where = 'docked';
+      if (this.place === 'away') this.isSetDown = true;
+      this.place = 'docked';
       this.pushAtMs = null;
     } else if (was) this.slipOff(nowMs);
   }
@@ -219,7 +204,7 @@ export class Motion {
     if (nowMs - this.overSinceMs < OVER_CURRENT_MS) return;
     const { limitAmps } = this.limits;
     this.fail(
-      'current',
+      'motor-overcurrent',
       `the motors are drawing ${draws.toFixed(1)} A, above the limit of ${limitAmps} A; check whether they are blocked`,
       nowMs,
     );
@@ -229,7 +214,7 @@ export class Motion {
   tripped(timeoutMs: number, nowMs: number): void {
     if (this.move === null) return;
     this.fail(
-      'dead-man',
+      'dead-man-tripped',
       `the board's dead-man switch stopped the motors: it received no heartbeat from this computer for ${timeoutMs} ms`,
       nowMs,
     );
@@ -253,20 +238,17 @@ export class Motion {
   /** When `tick` is next due without new input; null for never. */
   nextMs(): number | null {
     const { move, activeFault } = this;
-    const dues: number[] = [];
-    if (activeFault !== null && activeFault.untilMs !== null) dues.push(activeFault.untilMs);
-    for (const atMs of [this.pushAtMs, this.takenAtMs]) if (atMs !== null) dues.push(atMs);
-    if (move !== null) dues.push(move.untilMs);
-    if (move?.kind === 'leave' && move.openSinceMs !== null) {
-      dues.push(move.openSinceMs + this.limits.clearMs);
-    }
+    const openSinceMs = move?.kind === 'leave' ? move.openSinceMs : null;
+    const clearAtMs = openSinceMs === null ? null : openSinceMs + this.limits.clearMs;
+    const times = [activeFault?.untilMs, this.pushAtMs, this.takenAtMs, move?.untilMs, clearAtMs];
+    const dues = times.filter((atMs) => atMs != null);
     return dues.length === 0 ? null : Math.min(...dues);
   }
 
   /** A robot that was lifted off a pad keeps that fault, because it may now stand on a table. */
   private noteCarried(): void {
     const hasContact = this.isClosed === true;
-    this.where = placeFrom({ hasContact, isInLane: null, isMoved: true, remembered: this.where });
+    this.place = placeFrom({ hasContact, isInLane: null, isMoved: true, remembered: this.place });
     this.hasPosition = true;
     this.mayBeHalfWay = false;
   }
@@ -285,7 +267,7 @@ export class Motion {
   }
 
   private leave(nowMs: number): void {
-    if (this.move?.kind === 'leave' || (this.where === 'away' && !this.mayBeHalfWay)) return;
+    if (this.move?.kind === 'leave' || (this.place === 'away' && !this.mayBeHalfWay)) return;
     this.activeFault = null;
     this.backOff(nowMs);
   }
@@ -300,15 +282,15 @@ export class Motion {
 
   private forward(nowMs: number, { push = false } = {}): void {
     const { clearMs, approachMs } = this.limits;
-    this.where = 'approaching';
+    this.place = 'approaching';
     this.isSetDown = false;
     this.overSinceMs = null;
     this.move = { kind: 'approach', untilMs: nowMs + (push ? clearMs : approachMs), push };
   }
 
   private backOff(nowMs: number, taken = false): void {
-    const wasAway = this.where === 'away';
-    this.where = 'leaving';
+    const wasAway = this.place === 'away';
+    this.place = 'leaving';
     this.isSetDown = false;
     this.stays = false;
     this.pushAtMs = null;
@@ -337,7 +319,7 @@ export class Motion {
     }
     if (nowMs < untilMs) return;
     this.fail(
-      'stuck',
+      'stuck-on-pad',
       `stuck on the pad: the dock contact is still closed after ${leaveMs} ms of driving backward`,
       nowMs,
     );
@@ -345,38 +327,38 @@ export class Motion {
 
   /** The contact has opened while the motors are off. */
   private slipOff(nowMs: number): void {
-    if (this.activeFault?.kind === 'stuck') {
+    if (this.activeFault?.code === 'stuck-on-pad') {
       this.activeFault = null;
-      this.where = 'leaving';
+      this.place = 'leaving';
     } else if (this.stays) {
-      this.where = 'approaching';
+      this.place = 'approaching';
       this.pushAtMs = nowMs + FLICKER_MS;
     } else {
       this.hasLostContact = this.halted;
       if (this.staysSetDown) this.takenAtMs = nowMs + FLICKER_MS;
       // A robot that drove onto the pad may only have slipped. One that was set down was picked up.
-      this.where = this.halted && !this.isSetDown ? 'leaving' : 'away';
+      this.place = this.halted && !this.isSetDown ? 'leaving' : 'away';
     }
   }
 
   private arrive(place: DockState): void {
     this.mayBeHalfWay = false;
     this.move = null;
-    this.where = place;
+    this.place = place;
     this.restMs = FAULT_REST_MS;
   }
 
   private halt(): void {
-    if (this.move?.kind === 'leave' && this.move.wasAway) this.where = 'away';
+    if (this.move?.kind === 'leave' && this.move.wasAway) this.place = 'away';
     this.move = null;
     this.pushAtMs = null;
     this.stays = false;
-    if (this.isClosed) this.where = 'docked';
+    if (this.isClosed) this.place = 'docked';
   }
 
-  private fail(kind: FaultKind, text: string, nowMs: number): void {
+  private fail(code: AlarmCode, reason: string, nowMs: number): void {
     this.halt();
-    this.activeFault = { kind, text, untilMs: nowMs + this.restMs };
+    this.activeFault = { code, reason, untilMs: nowMs + this.restMs };
     this.restMs = Math.min(this.restMs * 2, LONGEST_FAULT_REST_MS);
   }
 }

@@ -4,8 +4,7 @@ import type {
   DividerBoard,
   Ina219Board,
 } from '../../../hardware/board/board.ts';
-import { openBattery } from '../../../hardware/drivers/battery.ts';
-import { openDivider } from '../../../hardware/drivers/divider.ts';
+import { openBattery, openDivider } from '../../../hardware/drivers/battery.ts';
 import { FakeClock } from '../../support/clock.ts';
 import { FakeI2cIo } from '../fake-i2c.ts';
 import { FakeIo } from '../fake-io.ts';

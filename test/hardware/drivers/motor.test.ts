@@ -1,7 +1,6 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { DriveBoard, MotorBoard } from '../../../hardware/board/board.ts';
-import { guardedMotorPins, openDrive } from '../../../hardware/drivers/drive.ts';
-import { openMotor } from '../../../hardware/drivers/motor.ts';
+import { guardedMotorPins, openDrive, openMotor } from '../../../hardware/drivers/drive.ts';
 import { disposeBoard, makeBoard } from '../../../hardware/link/johnny-five-board.ts';
 import { FakeIo } from '../fake-io.ts';
 
@@ -20,7 +19,13 @@ async function board() {
 
 async function open(settings: MotorBoard, percent = 60) {
   const { io, live } = await board();
-  return { io, motor: openMotor(live, settings, percent) };
+  const turn = openMotor(live, settings);
+  const motor = {
+    forward: () => turn('forward', percent),
+    backward: () => turn('backward', percent),
+    off: () => turn('off', percent),
+  };
+  return { io, motor };
 }
 
 describe('a motor with a PWM pin', () => {
@@ -111,9 +116,7 @@ describe('a motor without PWM', () => {
 
   it('needs both pins', async () => {
     const { live } = await board();
-    expect(() =>
-      openMotor(live, { ...SWITCHED, brake: null }, 60),
-    ).toThrowErrorMatchingInlineSnapshot(
+    expect(() => openMotor(live, { ...SWITCHED, brake: null })).toThrowErrorMatchingInlineSnapshot(
       `[Error: the motor at D4 has no pwm pin, so it requires a brake pin to stop]`,
     );
   });

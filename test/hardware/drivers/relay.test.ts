@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { RelayBoard } from '../../../hardware/board/board.ts';
-import { openRelay } from '../../../hardware/drivers/relay.ts';
+import { Relay } from '../../../hardware/drivers/relay.ts';
 import { disposeBoard, makeBoard } from '../../../hardware/link/johnny-five-board.ts';
 import { FakeClock } from '../../support/clock.ts';
 import { FakeIo } from '../fake-io.ts';
@@ -21,7 +21,7 @@ const open = async (board: RelayBoard = BOARD, io = new FakeIo()) => {
   );
   await time.flush();
   let changes = 0;
-  const relay = openRelay(
+  const relay = new Relay(
     { board: live, io },
     board,
     { clock: time, makeTimer: time.makeTimer },

@@ -1,12 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { Level } from '../../../hardware/board/board.ts';
-import {
-  LED_BEATS,
-  LED_OF_PHASE,
-  type LedPattern,
-  ledAt,
-} from '../../../hardware/drivers/led-patterns.ts';
+import { LED_BEATS, type LedPattern, ledAt } from '../../../hardware/drivers/led-patterns.ts';
 import { openStatusLed } from '../../../hardware/drivers/status-led.ts';
+import { ledPattern } from '../../../hardware/robot-body.ts';
 import { FakeClock } from '../../support/clock.ts';
 import { FakeIo } from '../fake-io.ts';
 
@@ -65,8 +61,11 @@ describe('patterns', () => {
   });
 
   test('phases that must not be mixed up look different', () => {
-    const { working, waiting, approaching, charging, fault } = LED_OF_PHASE;
-    expect(new Set([working, waiting, approaching, charging, fault]).size).toBe(5);
+    const working = ledPattern('away', 'work');
+    const waiting = ledPattern('away', 'wait');
+    const approaching = ledPattern('approaching', 'approach');
+    const charging = ledPattern('docked', 'approach');
+    expect(new Set([working, waiting, approaching, charging, 'fault']).size).toBe(5);
   });
 });
 

@@ -256,8 +256,8 @@ export class RobotStage {
           this.port = emulatedPort(this.virtualBoard, path);
           return this.port;
         },
+        hwmon: this.hwmon,
       },
-      { hwmon: this.hwmon },
     ).then((body) => {
       this.body = body;
     });
