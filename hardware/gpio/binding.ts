@@ -42,9 +42,12 @@ export interface GpioBinding {
   error_text(): string;
 }
 
+/** Typed as `string` so that TypeScript does not resolve it: most machines lack the package. */
+const PACKAGE: string = '@iiot2k/gpiox';
+
 /** Rejects with installation instructions if the package is missing. Tests replace `load`. */
 export async function loadGpioBinding(
-  load: () => Promise<{ default?: unknown }> = loadPackage,
+  load: () => Promise<{ default?: unknown }> = () => import(PACKAGE),
 ): Promise<GpioBinding> {
   let loaded: unknown;
   try {
@@ -53,22 +56,6 @@ export async function loadGpioBinding(
     throw gpioMissing(error);
   }
   // On other architectures than ARM, the package exports an empty object.
-  if (!isBinding(loaded)) throw gpioMissing(null);
-  return loaded;
-}
-
-/** Typed as `string` so that TypeScript does not resolve it: most machines lack the package. */
-const PACKAGE: string = '@iiot2k/gpiox';
-
-function loadPackage(): Promise<{ default?: unknown }> {
-  return import(PACKAGE);
-}
-
-function isBinding(loaded: unknown): loaded is GpioBinding {
-  return (
-    typeof loaded === 'object' &&
-    loaded !== null &&
-    'init_gpio' in loaded &&
-    typeof loaded.init_gpio === 'function'
-  );
+  if (typeof Object(loaded).init_gpio !== 'function') throw gpioMissing(null);
+  return loaded as GpioBinding;
 }

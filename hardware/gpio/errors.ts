@@ -6,15 +6,12 @@ import { accessSync, constants } from 'node:fs';
 export type Access = 'fine' | 'absent' | 'denied';
 
 export function gpioMissing(error: unknown): Error {
-  const why = error instanceof Error && !isNotFound(error) ? ` (${error.message})` : '';
+  const isNotFound = Object(error).code === 'ERR_MODULE_NOT_FOUND';
+  const why = error instanceof Error && !isNotFound ? ` (${error.message})` : '';
   return new Error(
     `GPIO access requires the package @iiot2k/gpiox, which is not installed${why}; run ` +
       'npm install @iiot2k/gpiox@2.1.4 on the Raspberry Pi, or use an Arduino (johnny-five: firmata)',
   );
-}
-
-function isNotFound(error: Error): boolean {
-  return 'code' in error && error.code === 'ERR_MODULE_NOT_FOUND';
 }
 
 /**

@@ -12,15 +12,13 @@
  */
 
 import { EventEmitter } from 'node:events';
-import type { Clock, Timer } from '../../src/runtime/ports.ts';
+import type { TimePorts, Timer } from '../../src/runtime/ports.ts';
 import type { GpioBinding } from './binding.ts';
 import { describeGpioError } from './errors.ts';
 import { GpioLine, type Pull, type Value } from './line.ts';
 
-export interface GpioOptions {
+export interface GpioOptions extends TimePorts {
   readonly binding: GpioBinding;
-  readonly clock: Clock;
-  makeTimer(fire: () => void): Timer;
   /** Registers an exit handler, and returns a function that removes it. Tests replace it. */
   atExit?(act: () => void): () => void;
 }
@@ -159,12 +157,9 @@ export class GpioIo extends EventEmitter {
   }
 
   private line(pin: number): GpioLine {
-    let line = this.lines.get(pin);
-    if (line === undefined) {
-      line = new GpioLine(this.normalize(pin), this.options.binding, () => this.pollSoon());
-      this.lines.set(pin, line);
-    }
-    return line;
+    const create = () =>
+      new GpioLine(this.normalize(pin), this.options.binding, () => this.pollSoon());
+    return this.lines.getOrInsertComputed(pin, create);
   }
 
   private pollSoon(): void {

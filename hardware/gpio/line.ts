@@ -31,7 +31,7 @@ export class GpioLine {
   readonly pin: number;
   private readonly binding: GpioBinding;
   private readonly onEdge: () => void;
-  private now: LineState = FREE;
+  state: LineState = FREE;
 
   /** `onEdge` signals that an input may have changed. It can be late or missing. */
   constructor(pin: number, binding: GpioBinding, onEdge: () => void) {
@@ -40,65 +40,62 @@ export class GpioLine {
     this.onEdge = onEdge;
   }
 
-  get state(): LineState {
-    return this.now;
-  }
-
   /** Takes effect immediately for a pin that is in use, otherwise at `listen`. */
   input(pull: Pull): boolean {
-    const { now } = this;
-    if (now.is === 'output' || (now.is === 'input' && now.pull !== pull)) return this.watch(pull);
-    if (now.is !== 'input') this.now = { is: 'future input', pull };
+    const { state } = this;
+    if (state.is === 'output' || (state.is === 'input' && state.pull !== pull))
+      return this.watch(pull);
+    if (state.is !== 'input') this.state = { is: 'future input', pull };
     return true;
   }
 
   /** Starts reporting edges, and makes the level readable. */
   listen(): boolean {
-    const { now } = this;
-    if (now.is === 'free') return this.watch('none');
-    return now.is === 'future input' ? this.watch(now.pull) : true;
+    const { state } = this;
+    if (state.is === 'free') return this.watch('none');
+    return state.is === 'future input' ? this.watch(state.pull) : true;
   }
 
   /** Takes effect with the first write. */
   output(): void {
-    if (this.now.is === 'output') return;
+    if (this.state.is === 'output') return;
     this.free();
-    this.now = { is: 'future output' };
+    this.state = { is: 'future output' };
   }
 
   write(value: Value): boolean {
-    const { now } = this;
-    if (now.is === 'output') {
+    const { state } = this;
+    if (state.is === 'output') {
       if (!this.binding.set_gpio(this.pin, value)) return false;
-      this.now = { ...now, value };
+      this.state = { ...state, value };
       return true;
     }
     this.free();
     if (!this.binding.init_gpio(this.pin, this.binding.GPIO_MODE_OUTPUT, value)) return false;
-    this.now = { is: 'output', value, resting: value };
+    this.state = { is: 'output', value, resting: value };
     return true;
   }
 
   /** The level at the pin, or null when it could not be read. */
   read(): Value | null {
-    const { now } = this;
-    if (now.is === 'output') return now.value;
-    if (now.is !== 'input') return 0;
+    const { state } = this;
+    if (state.is === 'output') return state.value;
+    if (state.is !== 'input') return 0;
     const seen = this.binding.get_gpio_num(this.pin);
     if (seen === undefined) return null;
     const active = seen === 0 ? 0 : 1;
-    return now.pull === 'up' ? ((1 - active) as Value) : active;
+    return state.pull === 'up' ? ((1 - active) as Value) : active;
   }
 
   /** Returns an output to its resting level. */
   rest(): void {
-    if (this.now.is === 'output') this.write(this.now.resting);
+    if (this.state.is === 'output') this.write(this.state.resting);
   }
 
   /** Releases the pin. Raspberry Pi OS kernels keep an output at its last level. */
   free(): void {
-    if (this.now.is === 'input' || this.now.is === 'output') this.binding.deinit_gpio(this.pin);
-    this.now = FREE;
+    if (this.state.is === 'input' || this.state.is === 'output') this.binding.deinit_gpio(this.pin);
+    this.state = FREE;
   }
 
   private watch(pull: Pull): boolean {
@@ -107,7 +104,7 @@ export class GpioLine {
     const mode = this.inputMode(pull);
     const seen = binding.watch_gpio(pin, mode, 0, binding.GPIO_EDGE_BOTH, this.onEdge);
     if (seen === undefined) return false;
-    this.now = { is: 'input', pull };
+    this.state = { is: 'input', pull };
     return true;
   }
 

@@ -3,7 +3,7 @@
  * board: the board's firmware, an external timer fed by pulses, or none.
  */
 
-import type { Clock, Timer } from '../../src/runtime/ports.ts';
+import type { Clock, TimePorts, Timer } from '../../src/runtime/ports.ts';
 import type { DeadMan, DeadManState } from './board-link.ts';
 import {
   armChannelFrame,
@@ -117,11 +117,6 @@ export class FirmwareDeadMan implements DeadMan {
   }
 }
 
-interface PulsePorts {
-  readonly clock: Clock;
-  makeTimer(fire: () => void): Timer;
-}
-
 /** Toggles a pin while a grant lasts. An external timer cuts the power when the pulses stop. */
 export class PulseDeadMan implements DeadMan {
   readonly kind = 'pulse';
@@ -133,11 +128,7 @@ export class PulseDeadMan implements DeadMan {
   private isBeating = false;
   private level = 0;
 
-  constructor(
-    io: Io,
-    board: { readonly pin: string; readonly everyMs: number },
-    ports: PulsePorts,
-  ) {
+  constructor(io: Io, board: { readonly pin: string; readonly everyMs: number }, ports: TimePorts) {
     const pin = devicePin(board.pin);
     this.write = (value) => io.digitalWrite(pin, value);
     this.everyMs = board.everyMs;
@@ -149,7 +140,7 @@ export class PulseDeadMan implements DeadMan {
 
   grant(forMs: number): void {
     this.grantedUntilMs = forMs > 0 ? this.clock.nowMs() + forMs : null;
-    if (forMs <= 0) this.rest();
+    if (forMs <= 0) this.end();
     else if (!this.isBeating) this.beat();
   }
 
@@ -170,27 +161,23 @@ export class PulseDeadMan implements DeadMan {
   }
 
   end(): void {
-    this.rest();
+    this.timer.set(null);
+    if (!this.isBeating) return;
+    this.isBeating = false;
+    this.level = 0;
+    this.write(0);
   }
 
   private beat(): void {
     const nowMs = this.clock.nowMs();
     if (this.hasLapsed()) {
-      this.rest();
+      this.end();
       return;
     }
     this.isBeating = true;
     this.level = 1 - this.level;
     this.write(this.level);
     this.timer.set(nowMs + this.everyMs);
-  }
-
-  private rest(): void {
-    this.timer.set(null);
-    if (!this.isBeating) return;
-    this.isBeating = false;
-    this.level = 0;
-    this.write(0);
   }
 }
 

@@ -23,8 +23,6 @@ declare module 'firmata-io' {
   }
 
   interface FirmataOptions {
-    /** The delay after which Firmata queries the version once. */
-    reportVersionTimeout?: number;
     samplingInterval?: number;
   }
 

@@ -48,7 +48,7 @@ export class FirmataLink extends ReconnectingLink<FirmataBoard> {
 
   protected override async shutDown(): Promise<void> {
     if (this.connection !== null) this.dispose(this.connection);
-    this.liveBoard = null;
+    this.live = null;
     await this.opening;
     await this.releasing;
   }
@@ -59,7 +59,7 @@ export class FirmataLink extends ReconnectingLink<FirmataBoard> {
     if (this.isClosing) return;
     let stream: SerialStream;
     try {
-      stream = await (this.ports.openPort ?? openSystemPort)(this.port);
+      stream = await (this.ports.openPort?.(this.port) ?? openPort(this.port, BAUD));
     } catch (error) {
       this.fail(errorMessage(error));
       return;
@@ -170,9 +170,4 @@ export class FirmataLink extends ReconnectingLink<FirmataBoard> {
       void allSent(stream).then(close);
     });
   }
-}
-
-/** Rejects with a user-facing message. */
-function openSystemPort(path: string): Promise<SerialStream> {
-  return openPort(path, BAUD);
 }

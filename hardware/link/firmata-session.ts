@@ -7,9 +7,8 @@
  */
 
 import type { Board } from 'johnny-five';
-import type { Timer } from '../../src/runtime/ports.ts';
+import type { TimePorts, Timer } from '../../src/runtime/ports.ts';
 import type { DeadMan, DeadManState, FirmataBoard, LinkPlan } from './board-link.ts';
-import type { LinkPorts } from './connection.ts';
 import { FirmwareDeadMan, NO_DEAD_MAN, PulseDeadMan } from './dead-man.ts';
 import { queryFrame, readState } from './dead-man-frames.ts';
 import { FIRMATA } from './frames.ts';
@@ -33,7 +32,7 @@ interface SessionOptions {
   readonly port: string;
   readonly line: Line;
   readonly plan: LinkPlan;
-  readonly ports: Pick<LinkPorts, 'clock' | 'makeTimer'>;
+  readonly ports: TimePorts;
   onUp(live: FirmataBoard): void;
   onTrip(state: DeadManState): void;
   onAllClear(): void;
@@ -91,25 +90,19 @@ export class FirmataSession {
 
   /** Switches the guarded outputs off, then stops sending and receiving. */
   close(): void {
-    this.leave();
+    // A board that no longer answers may still listen.
+    if (this.phase === 'up') this.seal();
+    this.phase = 'over';
+    this.timer.set(null);
+    if (this.deadMan?.kind === 'pulse') this.deadMan.end();
+    this.options.line.cut();
+    if (this.board !== null) disposeBoard(this.board);
   }
 
   private tick(): void {
-    switch (this.phase) {
-      case 'asking':
-        this.ask();
-        break;
-      case 'learning':
-      case 'arming':
-      case 'joining':
-        this.wait();
-        break;
-      case 'up':
-        this.beat();
-        break;
-      case 'over':
-        break;
-    }
+    if (this.phase === 'asking') this.ask();
+    else if (this.phase === 'up') this.beat();
+    else if (this.phase !== 'over') this.wait();
   }
 
   private enter(phase: Phase, nextMs: number): void {
@@ -308,7 +301,7 @@ export class FirmataSession {
 
   private end(reason: string, { again = false } = {}): void {
     if (this.phase === 'over') return;
-    this.leave();
+    this.close();
     this.options.onEnd(reason, again);
     if (this.deadMan?.kind === 'firmware') this.deadMan.noteReported();
   }
@@ -316,15 +309,5 @@ export class FirmataSession {
   private seal(): void {
     this.deadMan?.grant(0);
     this.firmata.outputs.seal();
-  }
-
-  private leave(): void {
-    // A board that no longer answers may still listen.
-    if (this.phase === 'up') this.seal();
-    this.phase = 'over';
-    this.timer.set(null);
-    if (this.deadMan?.kind === 'pulse') this.deadMan.end();
-    this.options.line.cut();
-    if (this.board !== null) disposeBoard(this.board);
   }
 }

@@ -52,16 +52,12 @@ const MAX_SYSEX_BYTES = 4096;
 export class Frames {
   private readonly onMessage: (message: Uint8Array) => void;
   private held: number[] = [];
-  private garbage = 0;
+  /** The total number of bytes that belonged to no message. */
+  garbageBytes = 0;
 
   /** `onMessage` receives each complete message, including its delimiters. */
   constructor(onMessage: (message: Uint8Array) => void) {
     this.onMessage = onMessage;
-  }
-
-  /** The total number of bytes that belonged to no message. */
-  get garbageBytes(): number {
-    return this.garbage;
   }
 
   take(bytes: Uint8Array): void {
@@ -73,7 +69,7 @@ export class Frames {
     const isData = byte < 0x80;
     if (held.length === 0) {
       if (startsMessage(byte)) held.push(byte);
-      else this.garbage += 1;
+      else this.garbageBytes += 1;
       return;
     }
     if (held[0] === FIRMATA.startSysex && byte === FIRMATA.endSysex) {
@@ -105,7 +101,7 @@ export class Frames {
   }
 
   private drop(): void {
-    this.garbage += this.held.length;
+    this.garbageBytes += this.held.length;
     this.held = [];
   }
 }

@@ -8,6 +8,7 @@ import { errorMessage } from '../../src/common/format.ts';
 import type { LinkListener, LinkPlan, LiveBoard } from './board-link.ts';
 import type { LinkPorts } from './connection.ts';
 import { NO_DEAD_MAN, PulseDeadMan } from './dead-man.ts';
+import { openGpio } from './gpio.ts';
 import type { Io } from './io.ts';
 import { disposeBoard, makeBoard } from './johnny-five-board.ts';
 import { ReconnectingLink } from './reconnecting-link.ts';
@@ -28,14 +29,15 @@ export class GpioLink extends ReconnectingLink {
 
   protected override async shutDown(): Promise<void> {
     await this.opening;
-    this.liveBoard = null;
+    this.live = null;
     await this.dispose();
   }
 
   protected override async open(): Promise<void> {
+    const { clock, makeTimer } = this.ports;
     let io: Io;
     try {
-      io = await (this.ports.openGpio ?? (() => openSystemGpio(this.ports)))();
+      io = await (this.ports.openGpio?.() ?? openGpio({ clock, makeTimer }));
     } catch (error) {
       await this.fail(errorMessage(error));
       return;
@@ -77,7 +79,7 @@ export class GpioLink extends ReconnectingLink {
 
   private async fail(reason: string): Promise<void> {
     const disposed = this.dispose();
-    if (this.isClosing) this.liveBoard = null;
+    if (this.isClosing) this.live = null;
     else this.reportDown(reason);
     await disposed;
     if (!this.isClosing) this.retry.schedule();
@@ -92,9 +94,4 @@ export class GpioLink extends ReconnectingLink {
     await connection.io.close?.();
     connection.io.removeAllListeners();
   }
-}
-
-async function openSystemGpio({ clock, makeTimer }: LinkPorts): Promise<Io> {
-  const { openGpio } = await import('./gpio.ts');
-  return openGpio({ clock, makeTimer });
 }

@@ -1,4 +1,4 @@
-/** Loads the optional GPIO package and wraps it in the IO plugin. Imported lazily by the link. */
+/** Loads the optional GPIO package and wraps it in the IO plugin. */
 
 import { type GpioBinding, loadGpioBinding } from '../gpio/binding.ts';
 import { GpioIo, type GpioOptions } from '../gpio/gpio-io.ts';

@@ -54,8 +54,7 @@ export class Line extends EventEmitter {
       this.onMessage(message);
       if (!this.isCut) this.emit('data', message);
     } catch (error) {
-      const text = errorMessage(error);
-      this.onError(text);
+      this.onError(errorMessage(error));
     }
   }
 }

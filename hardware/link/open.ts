@@ -10,14 +10,10 @@ export async function openBoardLink(
   ports: LinkPorts,
   listener: LinkListener,
 ): Promise<BoardLink> {
-  switch (connection.kind) {
-    case 'firmata': {
-      const { FirmataLink } = await import('./firmata-link.ts');
-      return new FirmataLink(connection.port, plan, ports, listener);
-    }
-    case 'gpio': {
-      const { GpioLink } = await import('./gpio-link.ts');
-      return new GpioLink(plan, ports, listener);
-    }
+  if (connection.kind === 'gpio') {
+    const { GpioLink } = await import('./gpio-link.ts');
+    return new GpioLink(plan, ports, listener);
   }
+  const { FirmataLink } = await import('./firmata-link.ts');
+  return new FirmataLink(connection.port, plan, ports, listener);
 }

@@ -12,11 +12,11 @@ export abstract class ReconnectingLink<Live extends LiveBoard = LiveBoard> imple
   protected readonly ports: LinkPorts;
   protected readonly listener: LinkListener<Live>;
   protected readonly retry: Retry;
-  protected liveBoard: LiveBoard | null = null;
+  live: LiveBoard | null = null;
   /** The most recent connection attempt. */
   protected opening: Promise<void> = Promise.resolve();
   private closing: Promise<void> | null = null;
-  private reason: string | null = null;
+  downReason: string | null = null;
 
   /** A subclass calls `start` at the end of its constructor, once its own fields are set. */
   constructor(plan: LinkPlan, ports: LinkPorts, listener: LinkListener<Live>) {
@@ -24,14 +24,6 @@ export abstract class ReconnectingLink<Live extends LiveBoard = LiveBoard> imple
     this.ports = ports;
     this.listener = listener;
     this.retry = new Retry(ports.clock, ports.makeTimer, () => this.start());
-  }
-
-  get live(): LiveBoard | null {
-    return this.liveBoard;
-  }
-
-  get downReason(): string | null {
-    return this.reason;
   }
 
   close(): Promise<void> {
@@ -55,8 +47,8 @@ export abstract class ReconnectingLink<Live extends LiveBoard = LiveBoard> imple
   }
 
   protected reportUp(live: Live, notice: string): void {
-    this.liveBoard = live;
-    this.reason = null;
+    this.live = live;
+    this.downReason = null;
     this.retry.succeeded();
     this.ports.onNotice(notice);
     this.listener.onUp(live);
@@ -64,10 +56,10 @@ export abstract class ReconnectingLink<Live extends LiveBoard = LiveBoard> imple
 
   /** Stays silent if the link was already down for the same reason. */
   protected reportDown(reason: string): void {
-    const wasUp = this.liveBoard !== null;
-    this.liveBoard = null;
-    if (!wasUp && reason === this.reason) return;
-    this.reason = reason;
+    const wasUp = this.live !== null;
+    this.live = null;
+    if (!wasUp && reason === this.downReason) return;
+    this.downReason = reason;
     this.ports.onNotice(reason);
     this.listener.onDown(reason);
   }

@@ -89,9 +89,7 @@ const machine: PortEnvironment = {
 };
 
 async function listed(folder: string): Promise<string[]> {
-  try {
-    return (await readdir(folder)).sort().map((name) => join(folder, name));
-  } catch {
-    return []; // most machines without a port have no such folder
-  }
+  // Most machines without a port have no such folder.
+  const names = await readdir(folder).catch(() => []);
+  return names.sort().map((name) => join(folder, name));
 }
