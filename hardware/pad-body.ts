@@ -34,7 +34,7 @@ export async function openPadBody(
     await body.close();
     throw error;
   }
-  await body.ready;
+  await body.ready.promise;
   return body;
 }
 
@@ -46,7 +46,7 @@ export function padPlan({ model, deadMan, relay }: PadBoard): LinkPlan {
 
 class BoardPad implements PadBody, LinkListener {
   /** Resolves when the first report is available. */
-  readonly ready: Promise<void>;
+  readonly ready = Promise.withResolvers<void>();
   private readonly board: PadBoard;
   private readonly ports: BodyPorts<PadReport>;
   private readonly machine: PadMachine;
@@ -55,8 +55,8 @@ class BoardPad implements PadBody, LinkListener {
   private readonly startupTimer: Timer;
   private link: BoardLink | null = null;
   private devices: PadDevices | null = null;
-  private lastReport: PadReport;
-  private resolveReady: (() => void) | null = null;
+  /** Null until the first report is known. */
+  private lastReport: PadReport | null = null;
   private isOpen = true;
   private readonly inputs: PadInput[] = [];
   private isStepping = false;
@@ -71,12 +71,8 @@ class BoardPad implements PadBody, LinkListener {
       hasDeadMan: board.deadMan.kind !== 'none',
       grantMs: relayGrantMs(board.deadMan),
     });
-    this.lastReport = this.machine.report();
     this.timer = ports.makeTimer(() => this.update());
     this.reportTimer = ports.makeTimer(() => this.emitReport());
-    this.ready = new Promise((resolve) => {
-      this.resolveReady = resolve;
-    });
     this.startupTimer = ports.makeTimer(() => this.markReady());
     this.startupTimer.set(ports.clock.nowMs() + STARTUP_TIMEOUT_MS);
   }
@@ -107,8 +103,7 @@ class BoardPad implements PadBody, LinkListener {
       this.devices = openPadDevices(live, this.board, this.ports, () => this.update());
     } catch (error) {
       // The board is a different model than its file says, with fewer pins.
-      const text = errorMessage(error);
-      this.onDown(`cannot configure the board as its board file specifies: ${text}`);
+      this.onDown(`cannot configure the board as its board file specifies: ${errorMessage(error)}`);
       return;
     }
     this.ports.onBoard?.(true);
@@ -141,8 +136,7 @@ class BoardPad implements PadBody, LinkListener {
       if (this.isOpen) this.stepOnce(next);
     }
     this.isStepping = false;
-    if (this.resolveReady !== null && this.devices?.readings().unread.length === 0)
-      this.markReady();
+    if (this.lastReport === null && this.devices?.readings().unread.length === 0) this.markReady();
   }
 
   private stepOnce(input: PadInput): void {
@@ -173,7 +167,7 @@ class BoardPad implements PadBody, LinkListener {
 
   private emitReport(): void {
     const report = this.report();
-    if (this.resolveReady !== null || isDeepStrictEqual(report, this.lastReport)) return;
+    if (this.lastReport === null || isDeepStrictEqual(report, this.lastReport)) return;
     this.lastReport = report;
     this.ports.onReport(report);
   }
@@ -187,10 +181,9 @@ class BoardPad implements PadBody, LinkListener {
   }
 
   private markReady(): void {
-    if (this.resolveReady === null) return;
+    if (this.lastReport !== null) return;
     this.lastReport = this.report();
     this.startupTimer.set(null);
-    this.resolveReady();
-    this.resolveReady = null;
+    this.ready.resolve();
   }
 }

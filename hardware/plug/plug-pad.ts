@@ -11,7 +11,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Alarm } from '../../src/protocol/index.ts';
 import type { PadCommand, PadReport } from '../../src/roles/index.ts';
 import { problemFields, withCode } from '../../src/roles/index.ts';
-import type { Clock, PadBody, Timer } from '../../src/runtime/ports.ts';
+import type { PadBody, ReportPorts, Timer } from '../../src/runtime/ports.ts';
 import type { PlugBoard } from './board.ts';
 import { Breaker } from './breaker.ts';
 import type { Dialect, Message, PlugUpdate } from './dialect.ts';
@@ -31,15 +31,9 @@ export interface BrokerListener {
   onMessage(text: string): void;
 }
 
-export interface PlugPorts {
-  readonly clock: Clock;
-  makeTimer(fire: () => void): Timer;
+export interface PlugPorts extends ReportPorts<PadReport> {
   /** The plug's timer is never longer. Power that is allowed for longer is refreshed. */
   readonly maxTimerMs: number;
-  /** Called on each change of the report, never synchronously from a method of the pad. */
-  onReport(report: PadReport): void;
-  /** Whether the plug responds. May repeat a value. */
-  readonly onBoard?: ((answers: boolean) => void) | undefined;
   /** Must not call the listener before returning. */
   openBroker(topics: readonly string[], listener: BrokerListener): PlugBroker;
 }
@@ -73,12 +67,12 @@ export const DIALECTS = { shelly, tasmota };
  */
 export async function openPlugPad(board: PlugBoard, ports: PlugPorts): Promise<PadBody> {
   const pad = new PlugPad(board, ports);
-  await pad.ready;
+  await pad.ready.promise;
   return pad;
 }
 
 class PlugPad implements PadBody {
-  readonly ready: Promise<void>;
+  readonly ready = Promise.withResolvers<void>();
   private readonly board: PlugBoard;
   private readonly ports: PlugPorts;
   private readonly dialect: Dialect;
@@ -110,8 +104,8 @@ class PlugPad implements PadBody {
    */
   private idleSinceMs: number | null = null;
   private strayFromMs: number | null = null;
-  private lastReport: PadReport;
-  private resolveReady: (() => void) | null = null;
+  /** Null until the first report is known. */
+  private lastReport: PadReport | null = null;
   private isOpen = true;
 
   constructor(board: PlugBoard, ports: PlugPorts) {
@@ -124,10 +118,6 @@ class PlugPad implements PadBody {
     this.reportTimer = makeTimer(() => this.emitReport());
     this.startupTimer = makeTimer(() => this.markReady());
     this.startupTimer.set(clock.nowMs() + STARTUP_TIMEOUT_MS);
-    this.ready = new Promise((resolve) => {
-      this.resolveReady = resolve;
-    });
-    this.lastReport = this.report();
     this.broker = ports.openBroker(this.dialect.topics, {
       onUp: () => this.up(),
       onDown: (reason) => {
@@ -342,17 +332,16 @@ class PlugPad implements PadBody {
 
   private emitReport(): void {
     const report = this.report();
-    if (this.resolveReady !== null || isDeepStrictEqual(report, this.lastReport)) return;
+    if (this.lastReport === null || isDeepStrictEqual(report, this.lastReport)) return;
     this.lastReport = report;
     this.ports.onReport(report);
   }
 
   private markReady(): void {
-    if (this.resolveReady === null) return;
+    if (this.lastReport !== null) return;
     this.startupTimer.set(null);
     this.lastReport = this.report();
-    this.resolveReady();
-    this.resolveReady = null;
+    this.ready.resolve();
   }
 }
 

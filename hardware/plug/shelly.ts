@@ -5,10 +5,8 @@
  * plug's topic, so the broker has to grant access to only that tree.
  */
 
-import { parseObject } from '../../src/common/json.ts';
+import { type JsonObject, parseObject } from '../../src/common/json.ts';
 import { type Dialect, type Message, OVERLOAD, type PlugUpdate } from './dialect.ts';
-
-type Fields = Readonly<Record<string, unknown>>;
 
 const SET_UP = 'set-up';
 const STATUS = 'status';
@@ -61,7 +59,7 @@ export function shelly(topic: string, outlet: number): Dialect {
     { isWhole }: { readonly isWhole: boolean },
   ): PlugUpdate | null {
     if (typeof status !== 'object' || status === null) return null;
-    const { output, apower, timer_duration: seconds, errors } = status as Fields;
+    const { output, apower, timer_duration: seconds, errors } = status as JsonObject;
     return {
       ...(isWhole && { watts: null, timerMs: null }),
       ...(typeof output === 'boolean' && { on: output }),
@@ -71,7 +69,7 @@ export function shelly(topic: string, outlet: number): Dialect {
     };
   }
 
-  function refusalUpdate(name: unknown, { code, message }: Fields): PlugUpdate | null {
+  function refusalUpdate(name: unknown, { code, message }: JsonObject): PlugUpdate | null {
     const reason = typeof message === 'string' ? message : `error ${JSON.stringify(code)}`;
     // Polls and renewals repeat the call.
     if (code === RESOURCE_EXHAUSTED) return null;
@@ -103,8 +101,9 @@ export function shelly(topic: string, outlet: number): Dialect {
     hear(text) {
       const { id: name, method, params, result, error } = parseObject(text);
       if (method === 'NotifyStatus')
-        return statusUpdate((params as Fields)?.[`switch:${id}`], { isWhole: false });
-      if (typeof error === 'object' && error !== null) return refusalUpdate(name, error as Fields);
+        return statusUpdate((params as JsonObject)?.[`switch:${id}`], { isWhole: false });
+      if (typeof error === 'object' && error !== null)
+        return refusalUpdate(name, error as JsonObject);
       if (name !== SET_UP) return name === STATUS ? statusUpdate(result, { isWhole: true }) : null;
       setUpFault = null;
       return { isSetUp: true };

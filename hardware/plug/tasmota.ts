@@ -10,7 +10,7 @@
  * including its console. A missing timer or outlet shows in the replies that should have named it.
  */
 
-import { parseObject } from '../../src/common/json.ts';
+import { type JsonObject, parseObject } from '../../src/common/json.ts';
 import { type Dialect, OVERLOAD, type PlugUpdate } from './dialect.ts';
 
 /** PulseTime counts tenths of a second up to this value. Above it, it is seconds plus 100. */
@@ -44,7 +44,7 @@ export function tasmota(topic: string, outlet: number): Dialect {
   /** Set from the reply to the set-up until the status that follows it. */
   let startsOff: boolean | null = null;
 
-  function statusUpdate(state: Fields): PlugUpdate {
+  function statusUpdate(state: JsonObject): PlugUpdate {
     const relay = relayUpdate(state, outlet);
     const wasSetUp = startsOff;
     startsOff = null;
@@ -56,12 +56,12 @@ export function tasmota(topic: string, outlet: number): Dialect {
   function hear(text: string): PlugUpdate | null {
     const fields = parseObject(text);
     const { StatusSNS: sensors, StatusSTS: state, PowerOnState: powerOnState } = fields;
-    if (sensors) return { watts: wattsOf(sensors as Fields, outlet) };
-    if (state) return statusUpdate(state as Fields);
+    if (sensors) return { watts: wattsOf(sensors as JsonObject, outlet) };
+    if (state) return statusUpdate(state as JsonObject);
     if (powerOnState !== undefined) startsOff = powerOnState === 0;
     if ('MaxPowerReached' in fields) return { tripped: OVERLOAD };
     if ('MaxEnergyReached' in fields) return { tripped: 'it has reached MaxEnergy' };
-    const pulse = fields[`PulseTime${outlet}`] as Fields | undefined;
+    const pulse = fields[`PulseTime${outlet}`] as JsonObject | undefined;
     if (typeof pulse?.Set !== 'number') return relayUpdate(fields, outlet);
     hasTimer = true;
     return { timerMs: pulse.Set === 0 ? null : msOf(pulse.Set) };
@@ -95,17 +95,15 @@ function msOf(pulse: number): number {
   return pulse <= MAX_TENTHS ? pulse * 100 : (pulse - SECONDS_FROM) * 1000;
 }
 
-type Fields = Readonly<Record<string, unknown>>;
-
-function relayUpdate(fields: Fields, outlet: number): PlugUpdate | null {
+function relayUpdate(fields: JsonObject, outlet: number): PlugUpdate | null {
   // A plug with one relay omits the number, unless configured otherwise.
   const power = fields[`POWER${outlet}`] ?? (outlet === 1 ? fields.POWER : undefined);
   return typeof power === 'string' ? { on: !OFF.test(power) } : null;
 }
 
 /** `Power` is a number, or an array with one number per outlet. */
-function wattsOf({ ENERGY: energy }: Fields, outlet: number): number | null {
-  const power = (energy as Fields | undefined)?.Power;
+function wattsOf({ ENERGY: energy }: JsonObject, outlet: number): number | null {
+  const power = (energy as JsonObject | undefined)?.Power;
   const watts = Array.isArray(power) ? power[outlet - 1] : power;
   return typeof watts === 'number' ? watts : null;
 }

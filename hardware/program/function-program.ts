@@ -5,14 +5,12 @@
  */
 
 import type { Docking, StepReport } from '../../src/roles/index.ts';
-import type { Clock, Timer } from '../../src/runtime/ports.ts';
+import type { TimePorts, Timer } from '../../src/runtime/ports.ts';
 import type { BadField, LibraryOrder, ProgramFields, RobotFields, RobotOrder } from './messages.ts';
 import type { ProgramListener } from './program.ts';
 import { StepRun } from './step-run.ts';
 
-interface FunctionPorts {
-  readonly clock: Clock;
-  makeTimer(fire: () => void): Timer;
+interface FunctionPorts extends TimePorts {
   /** Sends a command to the program. */
   send(order: LibraryOrder): void;
   /** Receives a report that has changed without one from the program, never from within `obey`. */

@@ -9,7 +9,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Alarm } from '../../src/protocol/index.ts';
 import type { BodyCommand, BodyReport, DockState } from '../../src/roles/index.ts';
 import { problemFields, withCode } from '../../src/roles/index.ts';
-import type { Body, Clock, Store, Timer } from '../../src/runtime/ports.ts';
+import type { Body, ReportPorts, Store, Timer } from '../../src/runtime/ports.ts';
 import { ReportQueue } from '../report-queue.ts';
 import { CROSSING_MS, DockStateTracker } from './dock-state-tracker.ts';
 import { hasContact, LaneEvidence } from './lane-evidence.ts';
@@ -35,11 +35,7 @@ export interface PadMemory {
 /** The values of that storage. `moved` is clear of the pads, with a program that does not know. */
 const SAVED = { clear: 0, atPad: 1, moved: 4 } as const;
 
-export interface OwnRobotPorts {
-  readonly clock: Clock;
-  makeTimer(fire: () => void): Timer;
-  /** Called on each change of the report, never synchronously from a method of the body. */
-  onReport(report: BodyReport): void;
+export interface OwnRobotPorts extends ReportPorts<BodyReport> {
   /** Called whenever the robot reports its coordinates. */
   readonly onSpot?: ((spot: Spot) => void) | undefined;
   /** Receives a warning for the log. */

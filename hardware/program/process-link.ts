@@ -38,7 +38,7 @@ export class ProcessLink implements ProgramLink {
   private child: Child | null = null;
   private hasHung = false;
   private isOpen = true;
-  private onEnded = () => {};
+  private readonly endedAfterClose = Promise.withResolvers<void>();
 
   constructor(
     command: ProgramConnection & { kind: 'program' },
@@ -76,17 +76,11 @@ export class ProcessLink implements ProgramLink {
   async close(): Promise<void> {
     this.isOpen = false;
     this.retry.stop();
-    const { child } = this;
-    if (child === null) {
-      this.stderr.close();
-      return;
+    if (this.child !== null) {
+      this.child.stdin.end();
+      this.killTimer.set(this.ports.clock.nowMs() + END_WITHIN_MS);
+      await this.endedAfterClose.promise;
     }
-    const ended = new Promise<void>((resolve) => {
-      this.onEnded = resolve;
-    });
-    child.stdin.end();
-    this.killTimer.set(this.ports.clock.nowMs() + END_WITHIN_MS);
-    await ended;
     this.stderr.close();
   }
 
@@ -141,7 +135,7 @@ export class ProcessLink implements ProgramLink {
     this.child = null;
     this.killTimer.set(null);
     if (!this.isOpen) {
-      this.onEnded();
+      this.endedAfterClose.resolve();
       return;
     }
     this.stderr.reportDropped();

@@ -9,7 +9,7 @@ import { OwnRobot, type OwnRobotPorts } from './own-robot.ts';
 import { Program } from './program.ts';
 import { readRobotLine } from './read-report.ts';
 import { HANG_NOTICED_MS } from './session.ts';
-import { StartupWait } from './startup-wait.ts';
+import { waitForStartup } from './start-limit.ts';
 
 interface ProgramRobotPorts extends Omit<OwnRobotPorts, 'onNotice'>, ProgramLinkPorts {
   /** Receives what a library reports about the program's functions. */
@@ -28,7 +28,7 @@ export async function openProgramRobot(
   connection: ProgramConnection,
   ports: ProgramRobotPorts,
 ): Promise<Body & ProgramBody> {
-  const start = new StartupWait(ports);
+  const start = waitForStartup(ports);
   const functions = new FunctionProgram({
     ...ports,
     send: (order) => program.send(order),

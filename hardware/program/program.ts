@@ -11,7 +11,7 @@ import type {
   ProgramLinkPorts,
   ProgramLoss,
 } from './link.ts';
-import type { BadField, Reading, ReportIssue } from './messages.ts';
+import type { BadField, Reading } from './messages.ts';
 import { ProcessLink } from './process-link.ts';
 import { formatIssue, Session } from './session.ts';
 import { SocketLink } from './socket-link.ts';
@@ -26,8 +26,6 @@ export interface ProgramListener<Values> {
     bad: readonly BadField[],
     isAcknowledgement: boolean,
   ): void;
-  /** Invalid output, which is also logged. `line` is null if it was too long to keep. */
-  onIssue?(issue: ReportIssue, line: string | null): void;
   onLost(reason: string, loss: ProgramLoss, crash?: ProgramCrash): void;
 }
 
@@ -157,10 +155,7 @@ export class Program<Order extends { readonly do: string }, Values extends objec
           listener.onReport(values, line, [...bad, ...stale], isAcknowledgement);
           ports.onBoard?.(true);
         },
-        onIssue: (issue, line) => {
-          listener.onIssue?.(issue, line);
-          this.log(formatIssue(issue, line));
-        },
+        onIssue: (issue, line) => this.log(formatIssue(issue, line)),
         onPrint: (line) => ports.onOutput?.(line, 'print'),
         onUnknown: (key) =>
           this.log(

@@ -6,7 +6,7 @@
  */
 
 import { START_WITHIN_MS } from '../../src/roles/index.ts';
-import type { Clock, Timer } from '../../src/runtime/ports.ts';
+import type { TimePorts, Timer } from '../../src/runtime/ports.ts';
 import { LINE_OMITTED, LineReader, MAX_LINE_BYTES } from './line-reader.ts';
 import type { Reading, Report, ReportIssue } from './messages.ts';
 import { forLog } from './report-text.ts';
@@ -30,9 +30,7 @@ const NO_KNOWN_KEY: ReportIssue = {
   fix: 'reply to {"do":"report"} with a full report, and write logs to stderr',
 };
 
-interface SessionPorts {
-  readonly clock: Clock;
-  makeTimer(fire: () => void): Timer;
+interface SessionPorts extends TimePorts {
   /** Sends text to the program. */
   write(text: string): void;
 }

@@ -5,6 +5,7 @@
 
 import { execFileSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
+import { once } from 'node:events';
 import {
   chmodSync,
   chownSync,
@@ -60,13 +61,7 @@ export async function listenAt(server: Server, path: string): Promise<() => Prom
     const target = followLinks(path);
     mkdirSync(dirname(target), { recursive: true });
     await removeIfStale(target);
-    await new Promise<void>((listening, reject) => {
-      server.once('error', reject);
-      server.listen(target, () => {
-        server.off('error', reject);
-        listening();
-      });
-    });
+    await once(server.listen(target), 'listening');
     const own = lstatSync(target);
     return () => close(server, target, own);
   } catch (error) {

@@ -3,6 +3,7 @@
  * other.
  */
 
+import type { JsonObject } from '../../src/common/json.ts';
 import type { BodyReport } from '../../src/roles/index.ts';
 
 export type BatteryReading = Pick<BodyReport, 'batteryPercent' | 'charging' | 'paused'>;
@@ -26,7 +27,7 @@ export class BatteryReader {
 
   /** With `trustsCurrent`, the sign of the current replaces a status, which a Create 3 omits. */
   read(message: unknown, trustsCurrent = false): BatteryReading {
-    const state: Readonly<Record<string, unknown>> = Object(message);
+    const state: JsonObject = Object(message);
     const { power_supply_status: status, power_supply_health: health, current } = state;
     if (status === DISCHARGING) this.reportsDischarging = true;
     const batteryPercent = this.percentOf(state);
@@ -41,11 +42,7 @@ export class BatteryReader {
     return { batteryPercent, charging, ...((declinesPower || isTooHotOrCold) && { paused: true }) };
   }
 
-  private percentOf({
-    percentage,
-    charge,
-    capacity,
-  }: Readonly<Record<string, unknown>>): number | null {
+  private percentOf({ percentage, charge, capacity }: JsonObject): number | null {
     // A placeholder such as 255 must not switch the scale.
     if (isMeasured(percentage) && percentage <= MAX_SHARE * 100) {
       // The scale stays in percent: a later 0.8 is an empty battery.

@@ -5,7 +5,7 @@
  */
 
 import type { BodyReport } from '../../src/roles/index.ts';
-import type { Clock, Timer } from '../../src/runtime/ports.ts';
+import type { TimePorts, Timer } from '../../src/runtime/ports.ts';
 import type { RobotFields } from '../program/messages.ts';
 import { parseRobotReport } from '../program/read-report.ts';
 
@@ -22,9 +22,7 @@ export const JOB_STATE_EXPIRES_MS = 15_000;
 /** A new job changes both topics. Acting on the first alone would undock a robot that needs more. */
 const PAIRING_MS = 250;
 
-interface JobStatePorts {
-  readonly clock: Clock;
-  makeTimer(fire: () => void): Timer;
+interface JobStatePorts extends TimePorts {
   /** Receives a warning about an invalid value, once per topic. */
   readonly onNotice?: ((text: string) => void) | undefined;
 }

@@ -134,7 +134,7 @@ export class Nav2Motion {
   private cancelScope: 'docking' | 'driving' | null = null;
   /** An undocking would wait behind any client's docking, and that docking would take the pad. */
   private mustCancelDockings = false;
-  private linkFault: string | null = 'rosbridge has not responded yet';
+  fault: string | null = 'rosbridge has not responded yet';
   private dockingAlarm: string | null = null;
   private leavingAlarm: string | null = null;
 
@@ -169,10 +169,6 @@ export class Nav2Motion {
     return this.isMakingWay || (this.wish === 'clear' && this.wasDrivenByRoost);
   }
 
-  get fault(): string | null {
-    return this.linkFault;
-  }
-
   /** Nothing shows that the robot is on a pad, so it must not block one. */
   get isPlaceGuessed(): boolean {
     return this.zone === 'unknown' && !this.mayBeOnCable;
@@ -196,20 +192,20 @@ export class Nav2Motion {
   }
 
   up(): void {
-    this.linkFault = null;
+    this.fault = null;
     this.cancelScope ??= 'docking';
   }
 
   /** Nav2 continues with its goal, and the result is lost. */
   down(reason: string): void {
-    this.linkFault = reason;
+    this.fault = reason;
     this.wish = 'stay';
     this.leaveAtMs = null;
     if (this.goal !== null) this.loseGoal(false);
   }
 
   command(command: BodyCommand['do']): void {
-    if (this.linkFault !== null) return;
+    if (this.fault !== null) return;
     this.lastCommand = command;
     // These commands call off a departure that has not begun.
     if (
@@ -307,7 +303,7 @@ export class Nav2Motion {
   next(nowMs: number): Request | null {
     // The end of an earlier goal says nothing about a robot that was carried away.
     if (this.isCarried) this.zone = 'clear';
-    if (this.linkFault !== null) return this.isCarried ? this.remember() : null;
+    if (this.fault !== null) return this.isCarried ? this.remember() : null;
     const scope = this.cancelScope;
     this.cancelScope = null;
     if (scope !== null) return { do: 'cancel-all', scope };

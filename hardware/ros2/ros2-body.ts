@@ -8,9 +8,8 @@
 import type { OffDockSource } from '../../src/roles/charging/index.ts';
 import type { BodyCommand, BodyReport } from '../../src/roles/index.ts';
 import { problemFields, withCode } from '../../src/roles/index.ts';
-import type { Body, Clock, Timer } from '../../src/runtime/ports.ts';
-import type { Spot } from '../program/messages.ts';
-import type { PadMemory } from '../program/own-robot.ts';
+import type { Body, ReportPorts, Timer } from '../../src/runtime/ports.ts';
+import type { OwnRobotPorts } from '../program/own-robot.ts';
 import { ReportQueue } from '../report-queue.ts';
 import { BatteryReader, type BatteryReading, UNREAD } from './battery-reader.ts';
 import { fullName, type Ros2Board } from './board.ts';
@@ -42,26 +41,14 @@ import { Servers } from './servers.ts';
 import { Way } from './way.ts';
 import { openWebSocket } from './web-socket.ts';
 
-interface Ros2Ports {
-  readonly clock: Clock;
-  makeTimer(fire: () => void): Timer;
-  /** Called on each change of the report, never synchronously from a method of the body. */
-  onReport(report: BodyReport): void;
-  /** Called whenever the robot reports its coordinates. */
-  readonly onSpot?: ((spot: Spot) => void) | undefined;
-  /** Whether rosbridge responds. May repeat a value. */
-  readonly onBoard?: ((answers: boolean) => void) | undefined;
-  /** Receives warnings for the operator. */
-  readonly onNotice?: ((text: string) => void) | undefined;
-  /** The ids of the pads, in the order of the roster. */
-  readonly pads: readonly string[];
+interface Ros2Ports
+  extends ReportPorts<BodyReport>,
+    Pick<OwnRobotPorts, 'onSpot' | 'onNotice' | 'pads' | 'memory'> {
   /** The pads that are not corridors. A retired one counts, because its dock may still be there. */
   readonly chargingPads?: readonly string[];
   /** The pads that this robot may charge on. Defaults to all. */
   readonly usablePads?: readonly string[];
   readonly offDock?: OffDockSource | undefined;
-  /** Whether the robot may be in a dock. */
-  readonly memory: PadMemory;
   /** Replaces the WebSocket in tests. */
   readonly openSocket?: OpenSocket;
 }
@@ -87,14 +74,14 @@ const POSE = { topic: 'amcl_pose', type: 'geometry_msgs/msg/PoseWithCovarianceSt
  */
 export async function openRos2Body(board: Ros2Board, ports: Ros2Ports): Promise<Body> {
   const body = new Ros2Body(board, ports);
-  await body.ready;
+  await body.ready.promise;
   return body;
 }
 
 class Ros2Body implements Body {
   readonly undockMs: number;
   /** Resolves when the first report is available. */
-  readonly ready: Promise<void>;
+  readonly ready = Promise.withResolvers<void>();
   private readonly board: Ros2Board;
   private readonly ports: Ros2Ports;
   private readonly motion: Nav2Motion;
@@ -126,7 +113,6 @@ class Ros2Body implements Body {
   private foundOn: number | null = null;
   /** Null until the first report is known. */
   private reports: ReportQueue | null = null;
-  private resolveReady: (() => void) | null = null;
   /** Set while closing. Called when Nav2 has ended its goal. */
   private nowStopped: (() => void) | null = null;
   private isOpen = true;
@@ -152,9 +138,6 @@ class Ros2Body implements Body {
     this.reportTimer = makeTimer(() => this.reports?.deliver((report) => ports.onReport(report)));
     this.batteryTimer = makeTimer(() => this.missBattery());
     this.stopTimer = makeTimer(() => this.nowStopped?.());
-    this.ready = new Promise((resolve) => {
-      this.resolveReady = resolve;
-    });
     this.batteryTimer.set(clock.nowMs() + FIRST_MESSAGES_MS);
     const hear = (message: unknown) => this.handleBattery(message);
     this.bridge = new Rosbridge({
@@ -285,7 +268,7 @@ class Ros2Body implements Body {
     this.locator.disconnect();
     this.servers.disconnect();
     this.way?.disconnect();
-    if (this.resolveReady !== null && hadBattery) this.batteryTimer.set(this.ports.clock.nowMs());
+    if (this.reports === null && hadBattery) this.batteryTimer.set(this.ports.clock.nowMs());
     this.motion.down(reason);
     this.update();
   }
@@ -365,7 +348,7 @@ class Ros2Body implements Body {
   private missBattery(): void {
     this.battery = UNREAD;
     this.isBatterySilent = true;
-    this.hasWaited ||= this.resolveReady !== null;
+    this.hasWaited ||= this.reports === null;
     this.update();
   }
 
@@ -539,10 +522,9 @@ class Ros2Body implements Body {
   }
 
   private markReady(): void {
-    if (this.resolveReady === null) return;
-    this.reports ??= new ReportQueue(this.report());
-    this.resolveReady();
-    this.resolveReady = null;
+    if (this.reports !== null) return;
+    this.reports = new ReportQueue(this.report());
+    this.ready.resolve();
   }
 }
 

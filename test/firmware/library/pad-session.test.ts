@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { PadSession, type Power } from '../../../firmware/library/pad-session.ts';
 import { MIN_SILENCE_MS } from '../../../firmware/library/silence-watch.ts';
-import { OwnPad } from '../../../hardware/program/own-pad.ts';
+import { OwnPad } from '../../../hardware/program/program-pad.ts';
 import { readPadLine } from '../../../hardware/program/read-report.ts';
 import { BAD_FIELD_GRACE_MS } from '../../../hardware/program/reported.ts';
 import { FakeClock } from '../../support/clock.ts';

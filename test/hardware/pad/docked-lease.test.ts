@@ -1,7 +1,7 @@
 /** Pads at the controller's own computer keep their short dead-man, however long power is allowed. */
 
 import { describe, expect, test } from 'vitest';
-import { OwnPad } from '../../../hardware/program/own-pad.ts';
+import { OwnPad } from '../../../hardware/program/program-pad.ts';
 import type { PadReport } from '../../../src/roles/body.ts';
 import { WAKE_MS } from '../../../src/roles/pad/pad.ts';
 import type { PadUnderTest } from '../../contracts/pad-body.ts';

@@ -2,9 +2,9 @@
 
 import { describe, expect, test } from 'vitest';
 import type { PadOrder, Report } from '../../../hardware/program/messages.ts';
-import { OwnPad } from '../../../hardware/program/own-pad.ts';
 import { OwnRobot } from '../../../hardware/program/own-robot.ts';
 import { STALE_AFTER_POLLS, StaleField } from '../../../hardware/program/program.ts';
+import { OwnPad } from '../../../hardware/program/program-pad.ts';
 import { parsePadReport, parseRobotReport } from '../../../hardware/program/read-report.ts';
 import { BAD_FIELD_GRACE_MS } from '../../../hardware/program/reported.ts';
 import type { BodyReport, PadReport } from '../../../src/roles/body.ts';

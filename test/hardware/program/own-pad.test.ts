@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import type { PadOrder } from '../../../hardware/program/messages.ts';
-import { OwnPad } from '../../../hardware/program/own-pad.ts';
+import { OwnPad } from '../../../hardware/program/program-pad.ts';
 import type { PadReport } from '../../../src/roles/body.ts';
 import { FakeClock } from '../../support/clock.ts';
 
