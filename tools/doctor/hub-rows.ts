@@ -1,12 +1,14 @@
 /** What `doctor` and `check` say about the hub: whether it is on, and who would report its failure. */
 
+import type { BrokerAddress } from '../../firmware/mqtt/index.ts';
+import { unlessInvalid } from '../swarm-file/attempt.ts';
 import { connect } from 'node:net';
 import type { SwarmConfig } from '../../firmware/config/index.ts';
-import { ConfigError, swarmCommand } from '../../firmware/index.ts';
+import { swarmCommand } from '../../firmware/index.ts';
 import { TCP_OPTIONS } from '../../firmware/mqtt/index.ts';
 import { isLoopbackHost } from '../../firmware/radio/index.ts';
 import { hubOutageEffect, onlyBrokerEffect } from '../../monitor/host/hub-role.ts';
-import { type OpenedTarget, openTargets } from '../../monitor/host/notify-targets.ts';
+import { openTargets } from '../../monitor/host/notify-targets.ts';
 import { mainBroker, usesHub } from '../broker/hub-settings.ts';
 import { installation, installedMember } from './board/installed.ts';
 import { ok, type Row, warn } from './row.ts';
@@ -20,13 +22,9 @@ export function hubAlarmRow(config: SwarmConfig): Row | null {
   if (hub === undefined || (file === swarmFile && installedMember(root)?.id !== hub)) return null;
   const check = 'hub alarm';
   const test = swarmCommand('monitor', '--notify-test');
-  let targets: OpenedTarget[];
-  try {
-    targets = openTargets([config], []);
-  } catch (error) {
-    if (!(error instanceof ConfigError)) throw error;
-    return warn(check, 'not checked, because a URL in notify cannot be read', `run: ${test}`);
-  }
+  const targets = unlessInvalid(() => openTargets([config], []));
+if (targets === null)
+  return warn(check, 'not checked, because a URL in notify cannot be read', `run: ${test}`);
   const isOnHub = (host: string): boolean =>
     isLoopbackHost(host) || (usesHub(config) && host === mainBroker(config)!.host);
   const target = targets.find(({ pingedBy, ntfy, host }) => (pingedBy || ntfy) && !isOnHub(host!));
@@ -64,13 +62,7 @@ export async function hubOutageRow(
 }
 
 /** Only a running computer refuses a connection. */
-function isHostUp({
-  host,
-  port,
-}: {
-  readonly host: string;
-  readonly port: number;
-}): Promise<boolean> {
+function isHostUp({ host, port }: BrokerAddress): Promise<boolean> {
   const socket = connect({ ...TCP_OPTIONS, host, port, signal: AbortSignal.timeout(CONNECT_MS) });
   return new Promise<boolean>((resolve) => {
     socket.on('connect', () => resolve(true));

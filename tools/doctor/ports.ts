@@ -1,6 +1,6 @@
 /** Lists the serial ports and checks that this user may open them. */
 
-import { realpathSync } from 'node:fs';
+import { realPath } from '../swarm-file/attempt.ts';
 import { join } from 'node:path';
 import { namesIn } from './board/files.ts';
 import { mayOpen as canOpen, type MayOpen } from './machine.ts';
@@ -28,19 +28,6 @@ function portsIn(devices: string): string[] {
   const plain = namesIn(devices, '.')
     .filter((name) => PORT.test(name))
     .map((name) => join(devices, name));
-  const seen = new Set<string>();
-  return [...byId, ...plain].filter((path) => {
-    const target = realpath(path);
-    if (seen.has(target)) return false;
-    seen.add(target);
-    return true;
-  });
+  return [...Map.groupBy([...byId, ...plain], realPath).values()].map((names) => names[0]!);
 }
 
-export function realpath(path: string): string {
-  try {
-    return realpathSync(path);
-  } catch {
-    return path; // unplugged a moment ago
-  }
-}

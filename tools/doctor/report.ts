@@ -1,10 +1,10 @@
 /** `roost doctor --report FILE`: writes an archive for a bug report, about this machine or a board. */
 
+import { unlessInvalid } from '../swarm-file/attempt.ts';
 import { accessSync, constants, existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import * as z from 'zod';
 import { loadSwarm, resolveMemberId, sshAddressOf } from '../../firmware/config/index.ts';
-import { ConfigError } from '../../firmware/index.ts';
 import { EXIT, ExitError, usageError } from '../cli/errors.ts';
 import { say } from '../cli/say.ts';
 import { openShell } from '../shell/open-shell.ts';
@@ -43,14 +43,12 @@ function defaultAddress(options: ReportOptions): string | undefined {
   const { as, here, set } = options;
   const file = swarmFileOf(options);
   if (!as || here || file === null || existsSync(installation().swarmFile)) return undefined;
-  try {
-    const id = resolveMemberId(file, as, set);
-    return sshAddressOf(loadSwarm(file, { set, member: id }), id) ?? undefined;
-  } catch (error) {
-    // The local report describes the invalid file.
-    if (error instanceof ConfigError) return undefined;
-    throw error;
-  }
+  // The local report describes an invalid file.
+const address = unlessInvalid(() => {
+  const id = resolveMemberId(file, as, set);
+  return sshAddressOf(loadSwarm(file, { set, member: id }), id);
+});
+return address ?? undefined;
 }
 
 async function reportHere(options: Options): Promise<Report> {

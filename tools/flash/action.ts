@@ -1,13 +1,9 @@
 /** `roost flash`: selects the flashing method from the options and runs it. */
 
+import { unlessInvalid } from '../swarm-file/attempt.ts';
 import { existsSync } from 'node:fs';
-import {
-  boardOf,
-  loadZones,
-  resolveMemberId,
-  type SwarmConfig,
-} from '../../firmware/config/index.ts';
-import { ConfigError, commandFor, swarmCommand } from '../../firmware/index.ts';
+import { boardOf, loadZones, resolveMemberId } from '../../firmware/config/index.ts';
+import { commandFor, swarmCommand } from '../../firmware/index.ts';
 import { type ExitError, usageError } from '../cli/errors.ts';
 import { say } from '../cli/say.ts';
 import { PATIENCE_MS } from '../logs/options.ts';
@@ -54,7 +50,8 @@ export async function run(command: FlashOptions): Promise<void> {
 
 /** The command for the board that runs the named member. Throws ExitError if none makes sense. */
 function onBoards(command: FlashOptions): FlashOptions {
-  const zones = command.arduino === undefined ? validZones(command) : [];
+  // The flashing method reports an invalid file, also as JSON.
+const zones = (command.arduino === undefined && unlessInvalid(() => allZones(command))) || [];
   const hostOf = (id: string): string => zones.reduce((one, zone) => boardOf(zone, one), id);
   const { id, without = [] } = command;
   for (const pad of without)
@@ -70,15 +67,6 @@ function onBoards(command: FlashOptions): FlashOptions {
   return { ...command, id: host };
 }
 
-/** The flashing method reports an invalid file, also as JSON. */
-function validZones(command: FlashOptions): readonly SwarmConfig[] {
-  try {
-    return allZones(command);
-  } catch (error) {
-    if (error instanceof ConfigError) return [];
-    throw error;
-  }
-}
 
 function usage(pad: string, host: string, fix: string): ExitError {
   return usageError(`${pad} runs on the board of ${host}; ${fix}`);

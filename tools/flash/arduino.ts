@@ -22,7 +22,7 @@ import {
 import { type Image, imageOf } from './arduino/stk500-client.ts';
 import type { FlashOptions } from './context.ts';
 import { firmwareText } from './firmware-text.ts';
-import { realPath } from './program/private-files.ts';
+import { realPath } from '../swarm-file/attempt.ts';
 import { type FlashResult, runAndReport, type TerminalRun } from './result.ts';
 
 export async function run(command: FlashOptions): Promise<void> {

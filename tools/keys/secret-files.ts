@@ -1,5 +1,6 @@
 /** A folder's secrets: creates them, keeps them out of Git, and names those that a copy lacks. */
 
+import { unlessInvalid } from '../swarm-file/attempt.ts';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import {
@@ -23,7 +24,8 @@ export function withMissingSecrets(
   { config, set }: { readonly config: string; readonly set: readonly string[] },
 ): unknown {
   if (!(error instanceof ConfigError)) return error;
-  const missing = missingSecrets(config, set);
+  const paths = new Set(unlessInvalid(() => secretsOf(loadZones(config, { set }))));
+const missing = [...paths].filter((one) => !existsSync(one)).map(shownPath);
   const others = missing.filter((path) => !error.problems.some(({ where }) => where === path));
   if (others.length === 0 || others.length === missing.length) return error;
   const problem = {
@@ -37,15 +39,6 @@ export function withMissingSecrets(
   return new ConfigError(config, [...error.problems, problem]);
 }
 
-function missingSecrets(path: string, set: readonly string[]): string[] {
-  try {
-    const paths = new Set(secretsOf(loadZones(path, { set })));
-    return [...paths].filter((one) => !existsSync(one)).map(shownPath);
-  } catch (error) {
-    if (error instanceof ConfigError) return [];
-    throw error;
-  }
-}
 
 function secretsOf(zones: readonly SwarmConfig[]): string[] {
   const config = zones[0]!;

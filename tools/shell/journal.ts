@@ -1,5 +1,6 @@
 /** Reads a member's log from its board's journal. */
 
+import { parseJson, type JsonObject } from '../../src/common/json.ts';
 import { PassThrough } from 'node:stream';
 import { parseObject } from '../../src/common/json.ts';
 import { plainLines } from '../../src/common/plain-text.ts';
@@ -80,14 +81,9 @@ export function parseFailedLog(text: string, formerPid?: string): string[] {
   return [...new Set(lines)].slice(-MAX_LINES);
 }
 
-function entriesIn(text: string): Record<string, unknown>[] {
-  return text.split('\n').flatMap((line) => {
-    try {
-      return line.startsWith('{') ? [JSON.parse(line)] : [];
-    } catch {
-      return [];
-    }
-  });
+function entriesIn(text: string): JsonObject[] {
+  const lines = text.split('\n').filter((line) => line.startsWith('{'));
+  return lines.flatMap((line) => (parseJson(line) as JsonObject | undefined) ?? []);
 }
 
 /** The member logs JSON lines, with the message in `msg`. */

@@ -1,5 +1,6 @@
 /** Changes an owner's YAML file. Its comments and layout stay, and a refused edit changes nothing. */
 
+import { unlessInvalid } from './attempt.ts';
 import { isUtf8 } from 'node:buffer';
 import { randomUUID } from 'node:crypto';
 import { accessSync, constants, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
@@ -109,19 +110,15 @@ export class Editor {
   /** Takes the text if it is valid, and differs in meaning by exactly the `intended` change. */
   private adopt(body: string | null, intended: ((value: Settings) => void) | null): boolean {
     if (body === null) return false;
-    try {
-      const { value } = parseSource(withLineFeeds(body), this.path);
-      const expected = structuredClone(this.value);
-      intended?.(expected);
-      if (intended && !isDeepStrictEqual(value, expected)) return false;
-      this.body = body;
-      this.value = value;
-      return true;
-    } catch (error) {
-      // An alias, for example, may have lost its anchor.
-      if (error instanceof ConfigError) return false;
-      throw error;
-    }
+    // An alias, for example, may have lost its anchor.
+const value = unlessInvalid(() => parseSource(withLineFeeds(body), this.path).value);
+if (value === null) return false;
+const expected = structuredClone(this.value);
+intended?.(expected);
+if (intended && !isDeepStrictEqual(value, expected)) return false;
+this.body = body;
+this.value = value;
+return true;
   }
 }
 

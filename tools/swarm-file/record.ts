@@ -6,6 +6,7 @@
  * reads as the union of both sides.
  */
 
+import { orNull } from './attempt.ts';
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { decodeText, isSshTemplate } from '../../firmware/config/index.ts';
@@ -40,11 +41,7 @@ export function recordPath(swarmFile: string): string {
 
 /** Empty if the file is missing or unreadable. */
 export function readRecord(swarmFile: string): DeploymentRecord {
-  try {
-    return new DeploymentRecord(decodeText(readFileSync(recordPath(swarmFile))));
-  } catch {
-    return new DeploymentRecord();
-  }
+  return new DeploymentRecord(orNull(() => decodeText(readFileSync(recordPath(swarmFile)))) ?? '');
 }
 
 /** Throws if the file needs a change and cannot be written. */
@@ -140,8 +137,7 @@ export class DeploymentRecord {
   }
 
   private entry(key: string): KnownVersions {
-    if (!this.entries.has(key)) this.entries.set(key, { current: [], replaced: [] });
-    return this.entries.get(key)!;
+    return this.entries.getOrInsert(key, { current: [], replaced: [] });
   }
 }
 

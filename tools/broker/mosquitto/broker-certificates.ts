@@ -1,5 +1,6 @@
 /** Creates, checks and renews the files of the CA and of the broker's certificate. */
 
+import { orNull } from '../../swarm-file/attempt.ts';
 import { createPrivateKey, generateKeyPairSync, randomBytes, X509Certificate } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { isIP } from 'node:net';
@@ -155,21 +156,15 @@ function renewalReasons(pair: StoredPair, nowMs: number): string[] {
 
 function readPair(folder: string, name: 'ca' | 'server'): StoredPair {
   const [certificateFile, keyFile] = [join(folder, `${name}.crt`), join(folder, `${name}.key`)];
+const key = orNull(() => readFileSync(keyFile));
   return {
     certificateFile,
     keyFile,
-    certificate: parseFile(certificateFile, (bytes) => new X509Certificate(bytes)),
-    key: parseFile(keyFile, (bytes) => createPrivateKey(bytes) && bytes.toString()),
+    certificate: orNull(() => new X509Certificate(readFileSync(certificateFile))) ?? undefined,
+key: key !== null && orNull(() => createPrivateKey(key)) ? key.toString() : undefined,
   };
 }
 
-function parseFile<T>(file: string, parse: (bytes: Buffer) => T): T | undefined {
-  try {
-    return parse(readFileSync(file));
-  } catch {
-    return undefined;
-  }
-}
 
 function textsOf({ certificateFile, keyFile }: StoredPair): KeyPair {
   return { certificate: readFileSync(certificateFile, 'utf8'), key: readFileSync(keyFile, 'utf8') };

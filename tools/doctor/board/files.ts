@@ -3,17 +3,14 @@
  * not report that value. Paths are relative to `root`, which tests override.
  */
 
+import { orNull } from '../../swarm-file/attempt.ts';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 /** The file's trimmed text; null if it cannot be read. */
 export function textOf(root: string, path: string): string | null {
-  try {
-    // Device tree strings end with a NUL byte.
-    return readFileSync(join(root, path), 'utf8').replaceAll('\0', '').trim();
-  } catch {
-    return null;
-  }
+  // Device tree strings end with a NUL byte.
+  return orNull(() => readFileSync(join(root, path), 'utf8').replaceAll('\0', '').trim());
 }
 
 /** Null if the file cannot be read or does not hold a number. */
@@ -26,11 +23,7 @@ export function numberOf(root: string, path: string): number | null {
 
 /** The sorted entries of a folder; empty if the folder does not exist. */
 export function namesIn(root: string, folder: string): string[] {
-  try {
-    return readdirSync(join(root, folder)).sort();
-  } catch {
-    return [];
-  }
+  return orNull(() => readdirSync(join(root, folder)).sort()) ?? [];
 }
 
 /** Runs a program and returns its output, or null if it is missing or fails. */

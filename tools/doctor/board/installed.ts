@@ -3,6 +3,7 @@
  * writes its health to a file, so the check does not need the member's radio.
  */
 
+import { orNull } from '../../swarm-file/attempt.ts';
 import { readlinkSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { ok, type Row, warn } from '../row.ts';
@@ -107,11 +108,7 @@ export function runningRow(root: string): Row | null {
 }
 
 function releaseOf(root: string, name: 'current' | 'previous'): string | null {
-  try {
-    return basename(readlinkSync(join(root, 'opt/roost', name, 'release').replace(/\/+$/, '')));
-  } catch {
-    return null; // not installed
-  }
+  return orNull(() => basename(readlinkSync(join(root, 'opt/roost', name, 'release'))));
 }
 
 function pairsOf(text: string | null): Record<string, string | undefined> {

@@ -2,7 +2,7 @@
 
 import { basename, join } from 'node:path';
 import { formatCount } from '../../../src/common/format.ts';
-import { realpath } from '../ports.ts';
+import { realPath } from '../../swarm-file/attempt.ts';
 import { ok, type Row, warn } from '../row.ts';
 import { namesIn, type QueryProgram, textOf } from './files.ts';
 
@@ -56,7 +56,7 @@ function isArmedBySystemd(ask: QueryProgram): boolean | null {
 
 /** Null unless the kernel or a login prompt uses the port. */
 export function consoleRow(root: string, port: string): Row | null {
-  const device = (path: string): string => basename(realpath(join(root, path)));
+  const device = (path: string): string => basename(realPath(join(root, path)));
   const isPort = (name = ''): boolean => device(`dev/${name}`) === device(port);
   const consoles = [
     ...(textOf(root, 'sys/class/tty/console/active')?.split(' ') ?? []),

@@ -1,5 +1,6 @@
 /** Runs all checks of the local board. Checks that the machine has no data for are omitted. */
 
+import { orNull } from '../../swarm-file/attempt.ts';
 import { execFileSync } from 'node:child_process';
 import { IDENTICAL_ID, type SwarmConfig } from '../../../firmware/config/index.ts';
 import { radioDevice } from '../../../firmware/radio/index.ts';
@@ -53,16 +54,8 @@ export function boardRows({ root, ask, nowMs, state, needs }: BoardCheckContext)
 const PROGRAM_TIMEOUT_MS = 2000;
 
 export const queryProgram: QueryProgram = (program, args) => {
-  try {
-    const stdio = ['ignore', 'pipe', 'ignore'] as const;
-    return execFileSync(program, args, {
-      encoding: 'utf8',
-      timeout: PROGRAM_TIMEOUT_MS,
-      stdio: [...stdio],
-    });
-  } catch {
-    return null; // not installed, or not permitted
-  }
+  const options = { encoding: 'utf8', timeout: PROGRAM_TIMEOUT_MS } as const;
+  return orNull(() => execFileSync(program, args, { ...options, stdio: ['ignore', 'pipe', 'ignore'] }));
 };
 
 interface HardwareNeeds {

@@ -1,5 +1,6 @@
 /** Identifies what a folder would deploy and what a board has, part by part. */
 
+import { parseObject } from '../../../src/common/json.ts';
 import {
   type LiveSettings,
   liveSettingsOf,
@@ -99,12 +100,8 @@ export async function readInstalledVersions(
 
 async function storedSettings(shell: BoardShell, id: string): Promise<LiveSettings | null> {
   const { stdout } = await runAsRoot(shell, STORED_SETTINGS, { args: [id] });
-  try {
-    return JSON.parse(stdout).settings ?? null;
-  } catch {
-    // The member ignores a damaged file too.
-    return null;
-  }
+  // The member ignores a damaged file too.
+return (parseObject(stdout).settings as LiveSettings | undefined) ?? null;
 }
 
 /** Git may convert line endings when it checks a file out. */

@@ -1,5 +1,6 @@
 /** Tells from two boards' configurations whether their members can hear each other. */
 
+import { orNull } from '../../swarm-file/attempt.ts';
 import { posix } from 'node:path';
 import { parseBrokerUrl } from '../../../firmware/config/choices.ts';
 import {
@@ -31,7 +32,8 @@ export type ReadEtc = (path: string) => Promise<string | null>;
 
 /** Null for a board without a readable swarm file. */
 export async function networkOf(id: string, read: ReadEtc): Promise<Network | null> {
-  const swarm = parsed((await read(SWARM_FILE)) ?? '');
+  const text = (await read(SWARM_FILE)) ?? '';
+const swarm = orNull(() => parseSource(text, SWARM_FILE).value);
   if (valueAt(swarm, ['radio']) === undefined) return null;
   const named = async (...setting: string[]): Promise<string | null> => {
     const path = valueAt(swarm, setting);
@@ -74,13 +76,6 @@ export function hasNewerKey(installed: Network | null, wanted: Network | null): 
   );
 }
 
-function parsed(text: string): unknown {
-  try {
-    return parseSource(text, SWARM_FILE).value;
-  } catch {
-    return null;
-  }
-}
 
 /** Omits credentials and device paths, which do not change who is at the other end. */
 function endpoints(transport: Transport, written: unknown, id: string): string[] {

@@ -1,5 +1,6 @@
 /** Works out how a swarm file must change so that its swarm moves to the hub, without writing it. */
 
+import { unlessInvalid } from '../../swarm-file/attempt.ts';
 import { accessSync, constants, readFileSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import {
@@ -41,12 +42,8 @@ export function planMove(request: MoveRequest): Move {
   for (const zone of zones) if (!usesHub(zone)) requireSeparatePlugs(request.file.config, zone);
   if (udp === null || zones.length > 1) return moveWith({ ...request, udp: null });
   // UDP does not suit every ID, and members with different timings must never run together.
-  try {
-    const move = moveWith(request);
-    if (isDeepStrictEqual(move.zones[0]!.timing, zones[0]!.timing)) return move;
-  } catch (error) {
-    if (!(error instanceof ConfigError)) throw error;
-  }
+  const move = unlessInvalid(() => moveWith(request));
+if (move && isDeepStrictEqual(move.zones[0]!.timing, zones[0]!.timing)) return move;
   return moveWith({ ...request, udp: null });
 }
 

@@ -6,6 +6,7 @@
  * plain files.
  */
 
+import { orNull } from '../../swarm-file/attempt.ts';
 import { existsSync, readdirSync, readFileSync, type Stats, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, posix, relative, resolve, sep } from 'node:path';
 import {
@@ -18,7 +19,8 @@ import {
 import { formatBytes } from '../../../src/common/format.ts';
 import { recordPath } from '../../swarm-file/record.ts';
 import type { FileNote, ProgramNotes, Reason } from './notes.ts';
-import { PrivateFiles, realPath, type SecretSources } from './private-files.ts';
+import { PrivateFiles, type SecretSources } from './private-files.ts';
+import { realPath } from '../../swarm-file/attempt.ts';
 import { gravest, type Secret } from './secret-search.ts';
 import { ACCESS_TOKENS } from './token-file.ts';
 
@@ -128,11 +130,7 @@ export class Collector {
 
   /** Follows links. Null if nothing is there. */
   stat(path: string): Stats | null {
-    try {
-      return statSync(resolve(this.folder, path));
-    } catch {
-      return null;
-    }
+    return orNull(() => statSync(resolve(this.folder, path)));
   }
 
   /**

@@ -4,7 +4,8 @@
  * its name, its real location and its content.
  */
 
-import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { orNull, realPath } from '../../swarm-file/attempt.ts';
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { constants, gunzipSync } from 'node:zlib';
 import { parseBrokerUrl } from '../../../firmware/config/choices.ts';
@@ -244,27 +245,17 @@ function latin1(text: string): string {
 
 /** Empty if the file is missing, unreadable or too large for a secret. */
 function readSmall(path: string): Buffer {
-  try {
-    const stats = statSync(path);
-    if (stats.isFile() && stats.size <= MAX_SECRET_BYTES) return readFileSync(path);
-  } catch {
-    // Most members have no key file of their own.
-  }
-  return Buffer.alloc(0);
+  // Most members have no key file of their own.
+  const stats = orNull(() => statSync(path));
+  const isSmall = stats?.isFile() && stats.size <= MAX_SECRET_BYTES;
+  return (isSmall && orNull(() => readFileSync(path))) || Buffer.alloc(0);
 }
 
-/** The path without links, or the path itself if it does not exist. */
-export function realPath(path: string): string {
-  try {
-    return realpathSync(path);
-  } catch {
-    return path;
-  }
-}
 
 /**
  * Lists the files around the swarm file, where users keep secrets that it does not name.
  * The nearest files come first. Links to files are followed, and links to folders are not.
+ * An unreadable file is an error only if the program includes it, which the collector reports.
  */
 function nearbyFiles(root: string): NearbyFile[] {
   const files: NearbyFile[] = [];
@@ -285,14 +276,6 @@ function nearbyFiles(root: string): NearbyFile[] {
   return files;
 }
 
-/** An unreadable file is an error only if the program includes it, which the collector reports. */
-function orNull<T>(read: () => T): T | null {
-  try {
-    return read();
-  } catch {
-    return null;
-  }
-}
 
 /** Expands to at most about 64 MB. */
 const GZIP_HEAD_BYTES = 64 * 1024;
@@ -306,13 +289,9 @@ const PRIVATE_ENTRY =
 /** The start of a gzip file's content, or null. A backup of the swarm's directory may have any name. */
 function gzipHead(content: Buffer): Buffer | null {
   if (content[0] !== 0x1f || content[1] !== 0x8b) return null;
-  try {
-    const head = content.subarray(0, GZIP_HEAD_BYTES);
-    return gunzipSync(head, { finishFlush: constants.Z_SYNC_FLUSH });
-  } catch {
-    // The first bytes matched by chance.
-    return null;
-  }
+  const head = content.subarray(0, GZIP_HEAD_BYTES);
+// The first bytes may have matched by chance.
+return orNull(() => gunzipSync(head, { finishFlush: constants.Z_SYNC_FLUSH }));
 }
 
 /** Whether a zip file lists an entry with the name of one of Roost's secrets. */

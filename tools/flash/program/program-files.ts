@@ -3,6 +3,8 @@
  * everything in `files` and `requirements`. On the board they lie in `etc/`, next to the swarm file.
  */
 
+import { parseObject } from '../../../src/common/json.ts';
+import { unlessInvalid } from '../../swarm-file/attempt.ts';
 import { dirname, isAbsolute, posix, sep } from 'node:path';
 import {
   type BoardConfig,
@@ -12,7 +14,6 @@ import {
   type SwarmConfig,
   shownPath,
 } from '../../../firmware/config/index.ts';
-import { ConfigError } from '../../../firmware/index.ts';
 import { sha256 } from '../../../firmware/update/index.ts';
 import { allRobots } from '../../../src/protocol/index.ts';
 import { byPath } from '../../release/sums.ts';
@@ -106,13 +107,8 @@ function boardsOf({ anonymous, boards, roster }: SwarmConfig, id: string): Board
 
 /** All zones without `--set`, because their keys and state lie in the same folder. */
 function writtenZones({ file }: SwarmConfig): readonly SwarmConfig[] {
-  try {
-    return selectedZones({ config: file, set: [] });
-  } catch (error) {
-    // The file may be valid only with `--set`. Names and contents still identify its secrets.
-    if (error instanceof ConfigError) return [];
-    throw error;
-  }
+  // The file may be valid only with `--set`. Names and contents still identify its secrets.
+  return unlessInvalid(() => selectedZones({ config: file, set: [] })) ?? [];
 }
 
 /** Absolute paths and commands on the PATH refer to the board, and are not deployed. */
@@ -202,14 +198,10 @@ function addPackage(collector: Collector, name: string, from: string, added: Set
     addPackage(collector, dependency, manifest, added);
 }
 
+/** Empty for a broken package, which Node.js reports when the program imports it. */
 function dependenciesIn(manifest: string): string[] {
-  try {
-    const { dependencies, optionalDependencies, peerDependencies } = JSON.parse(manifest);
-    return Object.keys({ ...dependencies, ...optionalDependencies, ...peerDependencies });
-  } catch {
-    // Node.js reports the broken package when the program imports it.
-    return [];
-  }
+  const { dependencies, optionalDependencies, peerDependencies } = parseObject(manifest);
+  return Object.keys(Object.assign({}, dependencies, optionalDependencies, peerDependencies));
 }
 
 /** From the file's own folder up to the swarm file's folder. */
