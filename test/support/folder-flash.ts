@@ -8,9 +8,9 @@ import { flashBoard } from '../../tools/flash/board/flash-board.ts';
 import type { FlashReporter } from '../../tools/flash/context.ts';
 import { etcFilesOf } from '../../tools/flash/etc/etc-files.ts';
 import { printSteps } from '../../tools/flash/flash-swarm.ts';
-import type { LocalRelease } from '../../tools/flash/release-source.ts';
 import { readBoard } from '../../tools/flash/run/connections.ts';
 import { parseSums } from '../../tools/release/sums.ts';
+import type { ReleaseTree } from '../../tools/release/tree.ts';
 import type { BoardShell } from '../../tools/shell/board-shell.ts';
 import { folderShell } from './board-shell.ts';
 import type { FakeRelease, GuardBoard } from './guard-board.ts';
@@ -49,7 +49,7 @@ export async function flashFolderBoard(
 export async function flashOverShell(
   shell: BoardShell,
   config: string,
-  release: LocalRelease,
+  release: ReleaseTree,
   {
     dryRun,
     waitMs,

@@ -1,12 +1,12 @@
 /** `roost flash`: selects the flashing method from the options and runs it. */
 
-import { unlessInvalid } from '../swarm-file/attempt.ts';
 import { existsSync } from 'node:fs';
 import { boardOf, loadZones, resolveMemberId } from '../../firmware/config/index.ts';
 import { commandFor, swarmCommand } from '../../firmware/index.ts';
 import { type ExitError, usageError } from '../cli/errors.ts';
 import { say } from '../cli/say.ts';
 import { PATIENCE_MS } from '../logs/options.ts';
+import { unlessInvalid } from '../swarm-file/attempt.ts';
 import { allZones } from '../swarm-file/swarm-file.ts';
 import type { FlashOptions } from './context.ts';
 
@@ -51,7 +51,7 @@ export async function run(command: FlashOptions): Promise<void> {
 /** The command for the board that runs the named member. Throws ExitError if none makes sense. */
 function onBoards(command: FlashOptions): FlashOptions {
   // The flashing method reports an invalid file, also as JSON.
-const zones = (command.arduino === undefined && unlessInvalid(() => allZones(command))) || [];
+  const zones = (command.arduino === undefined && unlessInvalid(() => allZones(command))) || [];
   const hostOf = (id: string): string => zones.reduce((one, zone) => boardOf(zone, one), id);
   const { id, without = [] } = command;
   for (const pad of without)
@@ -66,7 +66,6 @@ const zones = (command.arduino === undefined && unlessInvalid(() => allZones(com
   say(`${id} runs on the board of ${host}`);
   return { ...command, id: host };
 }
-
 
 function usage(pad: string, host: string, fix: string): ExitError {
   return usageError(`${pad} runs on the board of ${host}; ${fix}`);

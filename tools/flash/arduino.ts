@@ -10,6 +10,7 @@ import { holderOf, type PortHolder } from '../../hardware/serial/port-holder.ts'
 import { confirmation } from '../cli/confirm.ts';
 import { EXIT, ExitError, usageError } from '../cli/errors.ts';
 import { FlashError, unlessInterrupted } from '../shell/flash-error.ts';
+import { realPath } from '../swarm-file/attempt.ts';
 import { selectedZone } from '../swarm-file/swarm-file.ts';
 import { openBoardPort } from './arduino/port.ts';
 import { probeFirmware } from './arduino/probe.ts';
@@ -22,7 +23,6 @@ import {
 import { type Image, imageOf } from './arduino/stk500-client.ts';
 import type { FlashOptions } from './context.ts';
 import { firmwareText } from './firmware-text.ts';
-import { realPath } from '../swarm-file/attempt.ts';
 import { type FlashResult, runAndReport, type TerminalRun } from './result.ts';
 
 export async function run(command: FlashOptions): Promise<void> {
@@ -90,8 +90,9 @@ function documentOf(
   { id }: FlashOptions,
   { found, bootLoader, did, now }: ProgramResult,
 ): FlashResult {
+  const answer = now === null ? 'no Firmata version' : describe(now);
   const texts = {
-    written: `${path}: wrote and verified ${title} (${image.length} bytes); the board reports ${answer(now)}`,
+    written: `${path}: wrote and verified ${title} (${image.length} bytes); the board reports ${answer}`,
     same: `${path}: ${title} is already installed; nothing was written`,
     nothing: `${path}: would write ${title} (${image.length} bytes); nothing was written`,
   };
@@ -125,10 +126,6 @@ function describeFirmware({ identity, empty, noise }: ExistingFirmware): string 
   return empty === null
     ? 'no Firmata response; the board is blank or runs other firmware'
     : 'running unknown firmware that does not respond to Firmata';
-}
-
-function answer(identity: Identity | null): string {
-  return identity === null ? 'no Firmata version' : describe(identity);
 }
 
 /** What an interruption during `step` leaves on the board. */

@@ -1,19 +1,26 @@
 /** Runs `roost flash` through a shell, local or over SSH, and prints the result. */
 
 import { stripVTControlCharacters } from 'node:util';
-import { commandFor, quoted, setFlashMethod } from '../../firmware/index.ts';
+import { ConfigError, commandFor, quoted, setFlashMethod } from '../../firmware/index.ts';
+import { formatBytes, plural } from '../../src/common/format.ts';
+import { mainBroker } from '../broker/hub-settings.ts';
 import { usageError } from '../cli/errors.ts';
 import type { BoardShell } from '../shell/board-shell.ts';
 import { openLocalShell, openShell } from '../shell/open-shell.ts';
 import { checkAddresses, namesMembers } from '../shell/ssh/known-address.ts';
-import { allZones, type SwarmFile } from '../swarm-file/swarm-file.ts';
+import { allZones, type SwarmFile, selectedZone } from '../swarm-file/swarm-file.ts';
 import type { FlashReport } from './board/board-plan.ts';
+import { type Facts, healthText, requireBoardOf } from './board/facts.ts';
+import { Guard, type Verdict } from './board/guard.ts';
 import { rollBack } from './board/installed-board.ts';
-import { type FlashOptions, idOf, type ShellRun } from './context.ts';
+import type { FlashOptions } from './context.ts';
+import { idOf, type ShellRun } from './context.ts';
 import { flashSwarm, withBoard } from './flash-swarm.ts';
-import { pageText } from './hub/monitor.ts';
-import { type FlashResult, runAndReport } from './result.ts';
-import { boardStatus } from './status.ts';
+import { bridgeStatus, monitorPage, pageText } from './hub/monitor.ts';
+import { programVersion } from './program/program-files.ts';
+import type { FlashResult } from './result.ts';
+import { runAndReport } from './result.ts';
+import { etcOf, isHub } from './run/load.ts';
 import { uninstall } from './uninstall.ts';
 
 type OpenShell = (id: string, file: SwarmFile, signal: AbortSignal) => Promise<BoardShell>;
@@ -125,4 +132,96 @@ export function summary(reports: readonly Pick<FlashReport, 'id' | 'verdict'>[])
     .filter(([, ids]) => ids.length > 0)
     .map(([what, ids]) => `${what}: ${ids.join(', ')}`)
     .join('; ');
+}
+
+export async function boardStatus(
+  shell: BoardShell,
+  command: FlashOptions,
+  id: string,
+): Promise<FlashResult> {
+  const guard = await Guard.of(shell);
+  const facts = await guard.facts();
+  const verdict: Verdict = guard.isInstalled ? await guard.result() : { end: 'none' };
+  const { current, previous, trial, arch, freeKib, health, program } = facts;
+  const rows: [string, string][] = [
+    [
+      'member',
+      facts.id === null ? 'none yet' : `${facts.role} ${[facts.id, ...facts.pads].join(', ')}`,
+    ],
+    [
+      'running',
+      current === null ? 'no firmware yet' : `${current.release}, deployment ${current.deployment}`,
+    ],
+    ...programRows(facts, command, id),
+    [
+      'previous',
+      previous === null
+        ? 'none (cannot roll back)'
+        : `${previous.release ?? 'unknown release'}, deployment ${previous.deployment}`,
+    ],
+    ...(trial === null ? [] : [['checking', `deployment ${trial}`] as [string, string]]),
+    ['last check', verdictText(verdict)],
+    ['health', healthText(health)],
+    ...(health.lostlinks ? [['links down', health.lostlinks] as [string, string]] : []),
+    [
+      'board',
+      `${arch}, ${freeKib === null ? 'free space unknown' : `${formatBytes(freeKib * 1024)} free`}`,
+    ],
+  ];
+  requireBoardOf(id, shell, facts);
+  const page = facts.kept.monitor ? await monitorPage(shell, monitorHost(command, id)) : null;
+  const { links = [], fingerprint = null } = page ?? {};
+  const bridge = facts.kept.monitor ? await bridgeStatus(shell) : null;
+  for (const link of links) rows.push(['page', link]);
+  if (fingerprint !== null) rows.push(['page cert', `SHA-256 ${fingerprint}`]);
+  if (bridge !== null) rows.push(['bridge', bridge]);
+  return {
+    id,
+    board: shell.shown,
+    current,
+    program,
+    previous,
+    trial,
+    lastTrial: verdict,
+    health,
+    freeKib,
+    arch,
+    links,
+    fingerprint,
+    bridge,
+    text: rows.map(([name, text]) => `${name.padEnd(10)}  ${text}`).join('\n'),
+  };
+}
+
+/** Null if only the board knows its address. */
+function monitorHost(command: FlashOptions, id: string): string | null {
+  const zone = selectedZone(command, { member: id });
+  return isHub(zone, id) ? mainBroker(zone)!.host : null;
+}
+
+function verdictText(verdict: Verdict): string {
+  if (verdict.end === 'rolled-back') return `rolled back: ${verdict.reason}`;
+  return { good: 'passed', trial: 'in progress', none: 'none' }[verdict.end];
+}
+
+/** The board's program, compared with the one on this machine. No row if neither has one. */
+export function programRows(
+  { program }: Pick<Facts, 'program'>,
+  command: FlashOptions,
+  id: string,
+): [string, string][] {
+  const onBoard =
+    program === null ? 'none deployed' : `${program.version}, ${plural(program.files, 'file')}`;
+  try {
+    const local = programVersion(etcOf({ ...command, status: false }, id).program.files);
+    if (local === (program?.version ?? null))
+      return local === null ? [] : [['program', `${onBoard}, same as on this machine`]];
+    const here = local === null ? 'no program' : `version ${local}`;
+    return [['program', `${onBoard}; this machine has ${here}`]];
+  } catch (error) {
+    if (!(error instanceof ConfigError)) throw error;
+    return [
+      ['program', `${onBoard}; the version on this machine cannot be deployed: ${error.message}`],
+    ];
+  }
 }

@@ -21,9 +21,9 @@ import { type Applied, applyStep } from './run/apply.ts';
 import { Connections } from './run/connections.ts';
 import { loadAll, loadOne, type Targets } from './run/load.ts';
 import { confirmRemovals } from './run/members.ts';
+import type { FlashPlan, Review } from './run/plan.ts';
 import { planFlash } from './run/plan.ts';
 import { withProgress } from './run/progress.ts';
-import type { FlashPlan, Review } from './run/steps.ts';
 import { type Session, surveySwarm } from './run/survey.ts';
 
 interface FlashOutcome {

@@ -3,66 +3,44 @@
  * architecture.
  */
 
-import type { Manifest, ReleaseFile } from '../../firmware/update/index.ts';
+import type { Manifest } from '../../firmware/update/index.ts';
 import { readRelease } from '../release/read-release.ts';
+import type { ReleaseTree } from '../release/tree.ts';
 import { FlashError } from '../shell/flash-error.ts';
-
-/** A local release, verified against its checksum list. */
-export interface LocalRelease {
-  readonly id: string;
-  /** The release's root folder. */
-  readonly folder: string;
-  readonly manifest: Manifest;
-  /** All files except SHA256SUMS. */
-  readonly files: readonly ReleaseFile[];
-}
+import type { FlashOptions, FlashReporter } from './context.ts';
 
 export interface ReleaseSource extends AsyncDisposable {
   /** Reads the given package, so that a broken one is reported before any board is contacted. */
   check(): Promise<void>;
   /** If the release has the ID `installed`, its files may be unverified, and must not be sent. */
-  readonly of: (arch: Manifest['arch'], installed?: string) => Promise<LocalRelease>;
-}
-
-export interface PackageChoice {
-  /** A package from `roost build`. If absent, a release is built. */
-  readonly image?: string | undefined;
+  readonly of: (arch: Manifest['arch'], installed?: string) => Promise<ReleaseTree>;
 }
 
 /** Disposal removes unpacked files. The methods reject with a ConfigError. */
 export function openReleaseSource(
-  { image }: PackageChoice,
-  { log }: { readonly log: (line: string) => void },
+  { image }: Pick<FlashOptions, 'image'>,
+  { log }: Pick<FlashReporter, 'log'>,
 ): ReleaseSource {
-  const ready = new Map<string, Promise<LocalRelease>>();
-  const opened: AsyncDisposable[] = [];
-  const read = async (path: string): Promise<LocalRelease> => {
-    const release = await readRelease(path);
-    opened.push(release);
-    return release;
-  };
-  const build = async (arch: Manifest['arch'], installed?: string): Promise<LocalRelease> => {
-    const { buildRelease } = await import('../release/build/build-release.ts');
-    return buildRelease({ arch, installed, log });
-  };
-  const once = (key: string, make: () => Promise<LocalRelease>): Promise<LocalRelease> => {
-    const known = ready.get(key) ?? make();
-    ready.set(key, known);
-    return known;
-  };
+  const ready = new Map<string, Promise<ReleaseTree>>();
+  const opened = new AsyncDisposableStack();
+  const read = (path: string): Promise<ReleaseTree> =>
+    ready.getOrInsertComputed('image', async () => opened.use(await readRelease(path)));
+  const build = (key: string, arch: Manifest['arch'], installed?: string): Promise<ReleaseTree> =>
+    ready.getOrInsertComputed(key, async () => {
+      const { buildRelease } = await import('../release/build/build-release.ts');
+      return buildRelease({ arch, installed, log });
+    });
   return {
     async check() {
-      if (image !== undefined) await once('image', () => read(image));
+      if (image !== undefined) await read(image);
     },
     async of(arch, installed) {
-      if (image !== undefined) return once('image', () => read(image));
-      if (installed === undefined || ready.has(arch)) return once(arch, () => build(arch));
-      const release = await once(`${arch} ${installed}`, () => build(arch, installed));
-      return release.id === installed ? release : once(arch, async () => release);
+      if (image !== undefined) return read(image);
+      if (installed === undefined || ready.has(arch)) return build(arch, arch);
+      const building = build(`${arch} ${installed}`, arch, installed);
+      return (await building).id === installed ? building : ready.getOrInsert(arch, building);
     },
-    async [Symbol.asyncDispose]() {
-      for (const release of opened.splice(0)) await release[Symbol.asyncDispose]();
-    },
+    [Symbol.asyncDispose]: () => opened.disposeAsync(),
   };
 }
 

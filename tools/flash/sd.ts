@@ -32,8 +32,7 @@ import type { Etc } from './etc/etc-files.ts';
 import { nativeModuleProblems } from './program/native-modules.ts';
 import { describeProgram, planProgram } from './program/transfer.ts';
 import { type FlashResult, runAndReport } from './result.ts';
-import { completeSecrets, keepSecrets, reportFiles } from './run/load.ts';
-import { etcOf } from './run/member-etc.ts';
+import { completeSecrets, etcOf, keepSecrets, reportFiles } from './run/load.ts';
 import { confirmRemovals, surveyMembers } from './run/members.ts';
 import { type Card, readCard } from './sd/card.ts';
 import { type CardRequest, PAYLOAD_FOLDER, REPORT_NAME } from './sd/card-request.ts';
@@ -42,13 +41,16 @@ import {
   type CardSettings,
   cardAddress,
   checkHost,
+  checkSsid,
   checkUser,
+  countryOf,
   defaultLogin,
   ownTimeZone,
   reachesCard,
   readSshKeys,
+  type Wifi,
+  wifiOf,
 } from './sd/settings.ts';
-import { checkSsid, countryOf, type Wifi, wifiOf } from './sd/wifi.ts';
 import { checkFreeSpace, writeCard } from './sd/write-card.ts';
 
 /** A first boot, including joining the Wi-Fi, takes longer than a restart. */

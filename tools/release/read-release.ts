@@ -6,14 +6,10 @@ import { join, resolve } from 'node:path';
 import { configError, PLAIN, readBytes, shownPath } from '../../firmware/config/index.ts';
 import { readAr } from './ar.ts';
 import { isReleasePath } from './sums.ts';
-import { type ReleaseTree, readTree } from './tree.ts';
-
-/** Disposal removes the unpacked files. */
-interface OpenRelease extends ReleaseTree, AsyncDisposable {}
+import { REBUILD_HINT, type ReleaseTree, readTree } from './tree.ts';
 
 /** The release's folder inside the Debian package. */
 const DEB_FOLDER = 'usr/lib/roost/release/';
-const REBUILD_HINT = 'copy the package again, or rebuild it with roost build';
 /** Limit on the unpacked size. The runtime alone takes 150 MB. */
 const MAX_BYTES = 1 << 30;
 /** A package has about 60 MB. */
@@ -21,9 +17,9 @@ const MAX_PACKAGE_BYTES = 100 * 2 ** 20;
 
 /**
  * `path` is a .deb, a .tar.gz or a folder. Throws ConfigError if it is missing, not a release,
- * modified or truncated.
+ * modified or truncated. Disposal removes the unpacked files.
  */
-export async function readRelease(path: string): Promise<OpenRelease> {
+export async function readRelease(path: string): Promise<ReleaseTree & AsyncDisposable> {
   const shown = shownPath(path);
   const found = await stat(path).catch(() => null);
   if (found === null)
@@ -52,13 +48,8 @@ async function unpack(path: string, shown: string, folder: string): Promise<void
     );
   const hints = { what: PLAIN, missing: 'check its path', folder: 'specify a file in it' };
   const { bytes } = readBytes(path, MAX_PACKAGE_BYTES, hints, shown);
-  if (path.endsWith('.deb')) return unpackDeb(bytes, shown, folder);
-  return unpackTar(bytes, shown, folder, /^[^/]+\//);
-}
-
-async function unpackDeb(bytes: Buffer, shown: string, folder: string): Promise<void> {
-  const files = readAr(bytes);
-  const data = files?.find(({ name }) => name === 'data.tar.zst');
+  if (!path.endsWith('.deb')) return unpackTar(bytes, shown, folder, /^[^/]+\//);
+  const data = readAr(bytes)?.find(({ name }) => name === 'data.tar.zst');
   if (data === undefined)
     throw configError(
       shown,

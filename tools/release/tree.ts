@@ -1,7 +1,7 @@
 /** Reads a release from a local folder and verifies every file against the checksum list. */
 
 import { readdir, readFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import { configError, shownPath } from '../../firmware/config/index.ts';
 import {
   MANIFEST_FILE,
@@ -23,26 +23,19 @@ export interface ReleaseTree {
   readonly files: readonly ReleaseFile[];
 }
 
-const REBUILD_HINT = 'copy the package again, or rebuild it with roost build';
+export const REBUILD_HINT = 'copy the package again, or rebuild it with roost build';
 const MAX_PATHS_SHOWN = 3;
 
 /**
  * Throws ConfigError if the folder is not a release, or is incomplete or modified. `shown` is its
- * name in messages, such as the package that it was unpacked from.
+ * name in messages, such as the package that it was unpacked from. The contents of the release
+ * `trustedId`, which take seconds to verify, are not checked.
  */
-export function readTree(folder: string, shown = shownPath(folder)): Promise<ReleaseTree> {
-  return read(folder, shown);
-}
-
-/** Like `readTree`, but trusts the contents of the release `installed`, which take seconds to verify. */
-export function readCachedTree(
+export async function readTree(
   folder: string,
-  installed: string | undefined,
+  shown = shownPath(folder),
+  trustedId?: string,
 ): Promise<ReleaseTree> {
-  return read(folder, shownPath(folder), installed);
-}
-
-async function read(folder: string, shown: string, trustedId?: string): Promise<ReleaseTree> {
   const sums = await readFile(join(folder, SUMS_FILE)).catch(() => null);
   if (sums === null)
     throw configError(
@@ -53,26 +46,6 @@ async function read(folder: string, shown: string, trustedId?: string): Promise<
   const files = parseSums(sums.toString('latin1'));
   if (files === null)
     throw configError(shown, `${SUMS_FILE} is not a valid checksum list`, REBUILD_HINT);
-  await compareNames(folder, files, shown);
-  const manifest = parseManifest(
-    await readFile(join(folder, MANIFEST_FILE), 'utf8').catch(() => ''),
-  );
-  const isTrusted = manifest !== null && releaseId(manifest.version, sums) === trustedId;
-  if (!isTrusted) await compareContents(folder, files, shown);
-  if (manifest === null)
-    throw configError(
-      shown,
-      `${MANIFEST_FILE} is invalid or comes from an unsupported version of Roost`,
-      REBUILD_HINT,
-    );
-  return { id: releaseId(manifest.version, sums), folder, manifest, files };
-}
-
-async function compareNames(
-  folder: string,
-  files: readonly ReleaseFile[],
-  shown: string,
-): Promise<void> {
   const there = await pathsBelow(folder);
   const listed = new Set(files.map(({ path }) => path));
   complain(
@@ -80,23 +53,23 @@ async function compareNames(
     'missing files:',
     [...listed].filter((path) => !there.has(path)),
   );
-  complain(
-    shown,
-    `files not listed in ${SUMS_FILE}:`,
-    [...there].filter((path) => path !== SUMS_FILE && !listed.has(path)),
+  const unlisted = [...there].filter((path) => path !== SUMS_FILE && !listed.has(path));
+  complain(shown, `files not listed in ${SUMS_FILE}:`, unlisted);
+  const manifest = parseManifest(
+    await readFile(join(folder, MANIFEST_FILE), 'utf8').catch(() => ''),
   );
-}
-
-async function compareContents(
-  folder: string,
-  files: readonly ReleaseFile[],
-  shown: string,
-): Promise<void> {
+  const isTrusted = manifest !== null && releaseId(manifest.version, sums) === trustedId;
   const damaged: string[] = [];
-  for (const { path, sha256 } of files) {
+  for (const { path, sha256 } of isTrusted ? [] : files)
     if ((await sha256OfFile(join(folder, path))) !== sha256) damaged.push(path);
-  }
   complain(shown, 'modified or corrupted files:', damaged);
+  if (manifest === null)
+    throw configError(
+      shown,
+      `${MANIFEST_FILE} is invalid or comes from an unsupported version of Roost`,
+      REBUILD_HINT,
+    );
+  return { id: releaseId(manifest.version, sums), folder, manifest, files };
 }
 
 function complain(shown: string, what: string, paths: readonly string[]): void {
@@ -119,9 +92,7 @@ async function pathsBelow(folder: string): Promise<Set<string>> {
     entries
       .filter((entry) => !entry.isDirectory())
       .map((entry) => {
-        const path = join(entry.parentPath, entry.name).slice(
-          folder.replace(/\/+$/, '').length + 1,
-        );
+        const path = relative(folder, join(entry.parentPath, entry.name));
         return entry.isFile() ? path : `${path} (not a regular file)`;
       })
       .sort(byPath),
@@ -130,8 +101,7 @@ async function pathsBelow(folder: string): Promise<Set<string>> {
 
 /** Returns null for a manifest that this version does not understand. */
 function parseManifest(text: string): Manifest | null {
-  const value: unknown = parseObject(text);
-  const { schemaVersion, name, version, arch, node, wire } = value as Record<string, unknown>;
+  const { schemaVersion, name, version, arch, node, wire } = parseObject(text);
   if (schemaVersion !== 1 || name !== 'roost') return null;
   if (typeof version !== 'string' || !/^\d[0-9A-Za-z.+~-]{0,80}$/.test(version)) return null;
   if (arch !== 'arm64' && arch !== 'amd64') return null;

@@ -15,9 +15,9 @@ export interface RunOptions {
   /** Runs as root instead of the login user. */
   readonly asRoot?: boolean;
   /** Standard input; empty by default. */
-  readonly input?: Readable | Uint8Array;
+  readonly input?: Readable | Uint8Array | undefined;
   /** Called with each line of stdout as it arrives. */
-  readonly onLine?: (line: string) => void;
+  readonly onLine?: ((line: string) => void) | undefined;
   /** Marks a cleanup command, which runs even after Ctrl-C. */
   readonly isCleanup?: boolean;
 }

@@ -30,32 +30,31 @@ export function hostnameProblem({ id, address }: MemberHost, actual: string): st
   return `other members expect ${id} at ${address!.host}, but its board has the hostname ${actual}`;
 }
 
-export async function warnOfHostNames(
-  { shell, warn }: { readonly shell: BoardShell; readonly warn: (line: string) => void },
-  etc: MemberHost,
-): Promise<void> {
-  if (!etc.address?.usesMdns) return;
+export async function hostNameWarnings(shell: BoardShell, etc: MemberHost): Promise<string[]> {
+  if (!etc.address?.usesMdns) return [];
   const { code, stdout } = await shell.run(SCRIPT, { asRoot: true });
-  if (code !== 0) return;
+  if (code !== 0) return [];
   const [hostname = '', missing] = stdout.trim().split('\n');
   const problem = hostnameProblem(etc, hostname);
-  if (problem !== null) {
-    const rename = `sudo hostnamectl set-hostname ${mdnsHostname(etc.address.host)}`;
-    warn(`${problem}; ${FOLLOW_SSH}, or run ${shell.manualCommand(rename)} and reboot the board`);
-  }
+  const rename = shell.manualCommand(
+    `sudo hostnamectl set-hostname ${mdnsHostname(etc.address.host)}`,
+  );
+  const warnings =
+    problem === null ? [] : [`${problem}; ${FOLLOW_SSH}, or run ${rename} and reboot the board`];
   if (missing !== undefined)
-    warn(
+    warnings.push(
       `${shell.shown} has no working ${missing}, which is required for the .local names in radio; ` +
         `run ${shell.manualCommand('sudo apt install avahi-daemon')}, or use IP addresses`,
     );
+  return warnings;
 }
 
 /** Beside a hub, a link that has never worked raises no alarm, so a wrong address would go unnoticed. */
-export async function warnOfAddress(
-  { shell, warn }: { readonly shell: BoardShell; readonly warn: (line: string) => void },
+export async function addressWarnings(
+  shell: BoardShell,
   { id, address }: MemberHost,
-): Promise<void> {
-  if (address === null || mdnsHostname(address.host) !== null || /%/.test(address.host)) return;
+): Promise<string[]> {
+  if (address === null || mdnsHostname(address.host) !== null || /%/.test(address.host)) return [];
   const { host } = address;
   const lookup = isIP(host) === 0 ? 'timeout 10 getent ahosts "$1" | cut -d " " -f 1' : 'echo "$1"';
   const { stdout } = await shell.run(`echo $(hostname -I); ${lookup}`, {
@@ -64,8 +63,8 @@ export async function warnOfAddress(
   });
   const [own = '', ...found] = stdout.split('\n');
   if (own === '' || found.some((one) => own.split(' ').includes(one) || isLoopbackHost(one)))
-    return;
-  warn(
+    return [];
+  return [
     `other members expect ${id} at ${host}, but its board is at ${own.split(' ')[0]}, so it may not charge while the broker is down; ${FOLLOW_SSH}`,
-  );
+  ];
 }

@@ -1,8 +1,8 @@
 /** Reads a member's log from its board's journal. */
 
-import { parseJson, type JsonObject } from '../../src/common/json.ts';
+import { isObject } from '../../src/common/json.ts';
 import { PassThrough } from 'node:stream';
-import { parseObject } from '../../src/common/json.ts';
+import { type JsonObject, parseJson, parseObject } from '../../src/common/json.ts';
 import { plainLines } from '../../src/common/plain-text.ts';
 import type { OutputLine } from '../../src/runtime/software.ts';
 import { type BoardShell, errorSummary, runAsRoot } from './board-shell.ts';
@@ -83,7 +83,7 @@ export function parseFailedLog(text: string, formerPid?: string): string[] {
 
 function entriesIn(text: string): JsonObject[] {
   const lines = text.split('\n').filter((line) => line.startsWith('{'));
-  return lines.flatMap((line) => (parseJson(line) as JsonObject | undefined) ?? []);
+  return lines.map(parseJson).filter(isObject);
 }
 
 /** The member logs JSON lines, with the message in `msg`. */

@@ -5,14 +5,8 @@
 import { spawn } from 'node:child_process';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
-import type { RunOptions } from './board-shell.ts';
+import type { CommandResult, RunOptions } from './board-shell.ts';
 import { FlashError } from './flash-error.ts';
-
-interface ProgramEnd {
-  readonly code: number | null;
-  readonly stdout: string;
-  readonly stderr: string;
-}
 
 /** Limit on collected output per stream, in characters. The rest is dropped. */
 const MAX_OUTPUT_CHARS = 4_000_000;
@@ -30,7 +24,7 @@ export async function runProgram(
     /** Written to stdin before `input`, such as a sudo password. */
     readonly first?: string;
   },
-): Promise<ProgramEnd> {
+): Promise<Omit<CommandResult, 'isCut'>> {
   const { input, onLine, onStderr, signal, env = process.env, first = '' } = options;
   const child = spawn(program, args, { env, stdio: ['pipe', 'pipe', 'pipe'] });
   const kill = () => {
@@ -50,10 +44,16 @@ export async function runProgram(
     );
     child.once('close', resolve);
   });
-  const [stdout, stderr] = [new OutputCollector(onLine), new OutputCollector()];
-  child.stdout.setEncoding('utf8').on('data', (text: string) => stdout.add(text));
+  let [stdout, stderr, partialLine] = ['', '', ''];
+  child.stdout.setEncoding('utf8').on('data', (text: string) => {
+    if (stdout.length < MAX_OUTPUT_CHARS) stdout += text;
+    if (onLine === undefined) return;
+    const lines = (partialLine + text).split('\n');
+    partialLine = lines.pop()!;
+    for (const line of lines) onLine(line);
+  });
   child.stderr.setEncoding('utf8').on('data', (text: string) => {
-    stderr.add(text);
+    if (stderr.length < MAX_OUTPUT_CHARS) stderr += text;
     onStderr?.(text);
   });
   const source = input instanceof Readable ? input : Readable.from(input ? [input] : []);
@@ -64,31 +64,9 @@ export async function runProgram(
     const code = await ended;
     source.destroy();
     await fed;
-    stdout.end();
-    return { code, stdout: stdout.text, stderr: stderr.text };
+    if (partialLine !== '') onLine?.(partialLine);
+    return { code, stdout, stderr };
   } finally {
     signal?.removeEventListener('abort', kill);
-  }
-}
-
-class OutputCollector {
-  text = '';
-  private rest = '';
-  private readonly onLine: ((line: string) => void) | undefined;
-
-  constructor(onLine?: (line: string) => void) {
-    this.onLine = onLine;
-  }
-
-  add(text: string): void {
-    if (this.text.length < MAX_OUTPUT_CHARS) this.text += text;
-    if (this.onLine === undefined) return;
-    const lines = (this.rest + text).split('\n');
-    this.rest = lines.pop()!;
-    for (const line of lines) this.onLine(line);
-  }
-
-  end(): void {
-    if (this.rest !== '') this.onLine?.(this.rest);
   }
 }

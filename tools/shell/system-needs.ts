@@ -44,10 +44,10 @@ grep -qsxF -e "$1" "$R"/sys/class/hwmon/*/name || echo sensor
 ! grep -qsx inactive "$R/sys/class/watchdog/watchdog0/state" || echo watchdog`;
 
 /** Only warns, because Roost does not change a system that its owner has set up. */
-export async function warnOfSystem(
-  { shell, warn }: { readonly shell: BoardShell; readonly warn: (line: string) => void },
+export async function systemWarnings(
+  shell: BoardShell,
   { i2c, spi, sensor, uart }: SystemNeeds,
-): Promise<void> {
+): Promise<string[]> {
   const enable = (bus: string): string =>
     `run ${shell.manualCommand(`sudo raspi-config nonint do_${bus} 0`)}`;
   const problems = new Map([
@@ -69,8 +69,6 @@ export async function warnOfSystem(
     ],
   ]);
   const { stdout } = await shell.run(SCRIPT, { args: [sensor ?? '', uart ?? ''], asRoot: true });
-  for (const missing of stdout.split('\n')) {
-    const problem = problems.get(missing);
-    if (problem) warn(`${shell.shown}: ${problem}`);
-  }
+  const found = stdout.split('\n').flatMap((missing) => problems.get(missing) || []);
+  return found.map((problem) => `${shell.shown}: ${problem}`);
 }

@@ -17,7 +17,7 @@ import {
   orderOf,
   Sender,
 } from '../../../tools/flash/ota/sender.ts';
-import type { LocalRelease } from '../../../tools/flash/release-source.ts';
+import type { ReleaseTree } from '../../../tools/release/tree.ts';
 
 export const KEY = createPrivateKey(newReleaseKeyText());
 export const PUBLIC_KEY = publicKeyText(KEY);
@@ -32,7 +32,7 @@ export function writeRelease(
   folder: string,
   files: Readonly<Record<string, string | Buffer>>,
   { version = '0.2.0', arch = OWN_ARCH }: { version?: string; arch?: Manifest['arch'] } = {},
-): LocalRelease {
+): ReleaseTree {
   const manifest: Manifest = {
     ...{ schemaVersion: 1, name: 'roost', version, arch, node: '24.21.0', wire: 1 },
   };
@@ -150,7 +150,7 @@ export interface OrderWish {
 
 let lastSerial = Date.now();
 
-export function makeOrder(release: LocalRelease, wish: OrderWish = {}): Promise<SignedText<Order>> {
+export function makeOrder(release: ReleaseTree, wish: OrderWish = {}): Promise<SignedText<Order>> {
   const { downgrade = false, member = 'r1', swarm = 'orchard', key = KEY } = wish;
   lastSerial += 1;
   const { nowMs = lastSerial, program } = wish;
@@ -159,7 +159,7 @@ export function makeOrder(release: LocalRelease, wish: OrderWish = {}): Promise<
 
 /** `spoil` maps each chunk to the payloads that arrive: none, one or several. */
 export function makeSender(
-  release: LocalRelease,
+  release: ReleaseTree,
   order: SignedText<Order>,
   member: TestMember,
   spoil: (chunk: Buffer) => Uint8Array[] = (chunk) => [chunk],

@@ -16,7 +16,7 @@ import type { BoardFacts } from '../../../firmware/update/order-policy.ts';
 import { archOf } from '../../../firmware/update/release.ts';
 import { publicKeyOf } from '../../../firmware/update/signature.ts';
 import { takeUpdate } from '../../../firmware/update/take.ts';
-import type { LocalRelease } from '../../../tools/flash/release-source.ts';
+import type { ReleaseTree } from '../../../tools/release/tree.ts';
 import { normalize, rejectionOf } from '../../support/messages.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { makeOrder, type OrderWish, PUBLIC_KEY, sha256, writeRelease } from './stage.ts';
@@ -26,7 +26,7 @@ const key = publicKeyOf(PUBLIC_KEY);
 const FILES = { 'lib/a.js': 'a', 'lib/b.js': 'b', 'share/a.js': 'a' };
 let count = 0;
 let folder = '';
-let release: LocalRelease;
+let release: ReleaseTree;
 
 beforeEach(() => {
   folder = join(scratch, `${count++}`, 'taken');

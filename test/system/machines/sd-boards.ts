@@ -8,7 +8,7 @@ import { etcFilesOf } from '../../../tools/flash/etc/etc-files.ts';
 import { readCard } from '../../../tools/flash/sd/card.ts';
 import type { CardPackage } from '../../../tools/flash/sd/card-request.ts';
 import { planCard } from '../../../tools/flash/sd/plan.ts';
-import { wifiOf } from '../../../tools/flash/sd/wifi.ts';
+import { wifiOf } from '../../../tools/flash/sd/settings.ts';
 import { writeCard } from '../../../tools/flash/sd/write-card.ts';
 import { etcTar } from '../../../tools/shell/tar-stream.ts';
 import { type CardKind, fakeCard, SSH_KEY } from '../../tools/flash/sd/fake-card.ts';

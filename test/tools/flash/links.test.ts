@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import type { Guard } from '../../../tools/flash/board/guard.ts';
 import { runTrial } from '../../../tools/flash/board/trial.ts';
 import { etcFilesOf } from '../../../tools/flash/etc/etc-files.ts';
-import { warnOfAddress, warnOfHostNames } from '../../../tools/shell/host-names.ts';
+import { addressWarnings, hostNameWarnings } from '../../../tools/shell/host-names.ts';
 import { shellSaying } from '../../support/board-shell.ts';
 import { makeRelease } from '../../support/fake-release.ts';
 import { scratchFolder } from '../../support/scratch.ts';
@@ -74,10 +74,7 @@ test('a board that is alone on a new link is told to use --all', async () => {
 
 describe('host names', () => {
   async function warnings(radio: unknown, stdout: string): Promise<string[]> {
-    const lines: string[] = [];
-    const shell = shellSaying(stdout);
-    await warnOfHostNames({ shell, warn: (line) => lines.push(line) }, etcOf(radio));
-    return lines;
+    return hostNameWarnings(shellSaying(stdout), etcOf(radio));
   }
 
   test('a board must have its name, and mDNS', async () => {
@@ -119,12 +116,8 @@ test.each([
 ])(
   'a board whose UDP host is %s (%s) is warned about only if that is wrong',
   async (_, host, resolved, warnings) => {
-    const lines: string[] = [];
     const shell = shellSaying(`10.0.0.4 fd00::4\n${resolved}\n`);
-    await warnOfAddress(
-      { shell, warn: (line) => lines.push(line) },
-      { id: 'r1', address: { host, usesMdns: false } },
-    );
+    const lines = await addressWarnings(shell, { id: 'r1', address: { host, usesMdns: false } });
     expect(lines).toHaveLength(warnings);
   },
 );

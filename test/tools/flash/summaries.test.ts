@@ -3,9 +3,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { summary } from '../../../tools/flash/boards.ts';
+import { programRows, summary } from '../../../tools/flash/boards.ts';
 import type { FlashOptions } from '../../../tools/flash/context.ts';
-import { programRows } from '../../../tools/flash/status.ts';
 import { writeProgramSwarm } from '../../support/folder-flash.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 

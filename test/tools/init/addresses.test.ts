@@ -9,7 +9,7 @@ import { isSshTemplate, loadSwarm, loadZones } from '../../../firmware/config/in
 import { hostToDial } from '../../../firmware/mqtt/tcp.ts';
 import { ExitError } from '../../../tools/cli/errors.ts';
 import { guardWarnings } from '../../../tools/doctor/checked-swarm.ts';
-import { etcOf } from '../../../tools/flash/run/member-etc.ts';
+import { etcOf } from '../../../tools/flash/run/load.ts';
 import { parseAddresses } from '../../../tools/init/addresses.ts';
 import { addToFile } from '../../../tools/members/add-to-file.ts';
 import { roostHere } from '../../bin/roost-here.ts';

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { loadSwarm, loadZones } from '../../../firmware/config/index.ts';
 import { usesHub } from '../../../tools/broker/hub-settings.ts';
-import { etcOf } from '../../../tools/flash/run/member-etc.ts';
+import { etcOf } from '../../../tools/flash/run/load.ts';
 import { roostHere } from '../../bin/roost-here.ts';
 import { stage } from '../broker/mosquitto/stage.ts';
 

@@ -52,10 +52,8 @@ function sectionsOf(text: string): Map<string, string[]> {
   let lines: string[] = [];
   for (const line of text.split(/\r?\n/).map((raw) => raw.trim())) {
     const user = /^user\s+(.+)$/.exec(line)?.[1];
-    if (user !== undefined) {
-      lines = sections.get(user) ?? [];
-      sections.set(user, lines);
-    } else if (line.startsWith('topic')) lines.push(line.replace(/\s+/g, ' '));
+    if (user !== undefined) lines = sections.getOrInsert(user, []);
+    else if (line.startsWith('topic')) lines.push(line.replace(/\s+/g, ' '));
   }
   return sections;
 }

@@ -1,6 +1,5 @@
 /** Creates, checks and renews the files of the CA and of the broker's certificate. */
 
-import { orNull } from '../../swarm-file/attempt.ts';
 import { createPrivateKey, generateKeyPairSync, randomBytes, X509Certificate } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { isIP } from 'node:net';
@@ -8,8 +7,9 @@ import { join } from 'node:path';
 import { type SwarmConfig, shownPath, writeNewSecret } from '../../../firmware/config/index.ts';
 import { UserError } from '../../../firmware/index.ts';
 import { writeAtomically } from '../../../firmware/store/index.ts';
-import type { CertificateRequest, KeyPair } from './certificate-request.ts';
+import { orNull } from '../../swarm-file/attempt.ts';
 import { issue } from './issue.ts';
+import type { CertificateRequest, KeyPair } from './issue-openssl.ts';
 
 export const YEAR_MS = 365.25 * 24 * 3600 * 1000;
 /** A board without a battery-backed clock or a time server may start in 1970. */
@@ -156,15 +156,14 @@ function renewalReasons(pair: StoredPair, nowMs: number): string[] {
 
 function readPair(folder: string, name: 'ca' | 'server'): StoredPair {
   const [certificateFile, keyFile] = [join(folder, `${name}.crt`), join(folder, `${name}.key`)];
-const key = orNull(() => readFileSync(keyFile));
+  const key = orNull(() => readFileSync(keyFile));
   return {
     certificateFile,
     keyFile,
     certificate: orNull(() => new X509Certificate(readFileSync(certificateFile))) ?? undefined,
-key: key !== null && orNull(() => createPrivateKey(key)) ? key.toString() : undefined,
+    key: key !== null && orNull(() => createPrivateKey(key)) ? key.toString() : undefined,
   };
 }
-
 
 function textsOf({ certificateFile, keyFile }: StoredPair): KeyPair {
   return { certificate: readFileSync(certificateFile, 'utf8'), key: readFileSync(keyFile, 'utf8') };

@@ -6,7 +6,25 @@ import { isIP } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { UserError } from '../../../firmware/index.ts';
-import type { CertificateRequest } from './certificate-request.ts';
+
+/** Keys and certificates are PEM texts. */
+export interface KeyPair {
+  readonly certificate: string;
+  readonly key: string;
+}
+
+export interface CertificateRequest {
+  readonly key: string;
+  /** A common name, or the certificate whose subject is kept. */
+  readonly subject: { readonly name: string } | { readonly certificate: string };
+  /** Null if the certificate signs itself. */
+  readonly issuer: KeyPair | null;
+  /** The names and addresses of a server. A CA has none. */
+  readonly hosts: readonly string[];
+  readonly serial: Buffer;
+  readonly notBefore: Date;
+  readonly notAfter: Date;
+}
 
 /** Names come from the environment, whose values openssl does not parse as configuration. */
 const CONFIG = `[req]

@@ -6,7 +6,7 @@ import { AsnConvert, OctetString } from '@peculiar/asn1-schema';
 import * as x509 from '@peculiar/asn1-x509';
 import { UserError } from '../../../firmware/index.ts';
 import { errorMessage } from '../../../src/common/format.ts';
-import type { CertificateRequest } from './certificate-request.ts';
+import type { CertificateRequest } from './issue-openssl.ts';
 import { issue as issueWithOpenssl } from './issue-openssl.ts';
 
 const COMMON_NAME = '2.5.4.3';

@@ -2,19 +2,15 @@
 
 import { dirname, relative } from 'node:path';
 import { parseBrokerUrl } from '../../../firmware/config/choices.ts';
-import { readZones, type SwarmConfig } from '../../../firmware/config/index.ts';
+import { readZones } from '../../../firmware/config/index.ts';
 import { quoted } from '../../../firmware/index.ts';
 import { type BrokerAddress, isSecure } from '../../../firmware/mqtt/index.ts';
 import { radioBrokerUrls } from '../../../firmware/radio/index.ts';
 import { flowText } from '../../swarm-file/yaml-text.ts';
 import { secureBrokerUrl } from '../hub-settings.ts';
+import type { SetUpOptions } from './broker-certificates.ts';
 
-interface ReadmeOptions {
-  readonly config: SwarmConfig;
-  readonly folder: string;
-  readonly hosts: readonly string[];
-  readonly port: number;
-}
+type ReadmeOptions = Pick<SetUpOptions, 'config' | 'folder' | 'hosts' | 'port'>;
 
 /** The lines of the swarm file that connect its members to this broker. */
 export function swarmFileLines(options: ReadmeOptions): string[] {
@@ -84,16 +80,10 @@ export function otherBrokerNotes(options: ReadmeOptions): string[] {
 export function brokerLine(from: string, folder: string, user = '%id'): string {
   const near = relative(from, folder);
   const at = near === '' ? '.' : near.startsWith('..') || near.startsWith('/') ? near : `./${near}`;
-  const values = [
-    ['user', user],
-    ['passwordFile', `${at}/passwords/%id.password`],
-    ['caFile', `${at}/ca.crt`],
-  ];
-  return `broker: { ${values.map(([key, value]) => `${key}: ${JSON.stringify(value)}`).join(', ')} }`;
-}
-
-function isRoot(): boolean {
-  return process.getuid?.() === 0;
+  const [password, ca] = [`${at}/passwords/%id.password`, `${at}/ca.crt`].map((path) =>
+    JSON.stringify(path),
+  );
+  return `broker: { user: ${JSON.stringify(user)}, passwordFile: ${password}, caFile: ${ca} }`;
 }
 
 /**
@@ -116,7 +106,7 @@ and an access list. For details, see docs/reference/without-hub.md in the Roost 
 1. To try the broker on this machine, run this command as the owner of this directory:
 
      mosquitto -c ${here}/mosquitto.conf
-${isRoot() ? asRoot(here) : ''}
+${process.getuid?.() === 0 ? asRoot(here) : ''}
 2. To install it as a service on ${hosts[0]} (Debian or Raspberry Pi OS), copy this directory to that
    machine and run these commands in it:
 

@@ -17,66 +17,60 @@ import { type BrokerUser, brokerUsers } from './users.ts';
 
 interface SetUpReport {
   /** The paths of new and extended files. */
-  readonly written: readonly string[];
+  readonly written: string[];
   /** Names of the users that were added. */
-  readonly users: readonly string[];
+  readonly users: string[];
   /** Messages for the operator. */
-  readonly notes: readonly string[];
+  readonly notes: string[];
 }
 
 /** Throws ConfigError, ExitError, and the system's errors. */
 export function setUpMosquitto(options: SetUpOptions): SetUpReport {
   const { zones, folder, port, hosts } = options;
   const users = brokerUsers(zones);
-  const written: string[] = [];
-  const notes: string[] = [];
   mkdirSync(folder, { recursive: true });
   for (const name of ['passwords', 'data']) {
     mkdirSync(join(folder, name), { recursive: true, mode: 0o700 });
   }
-  const certificates = ensureCertificates(options);
-  written.push(...certificates.written);
-  notes.push(...certificates.notes);
+  const report: SetUpReport = { ...ensureCertificates(options), users: [] };
   const add = (name: string, text: () => string): void => {
     const path = join(folder, name);
     if (existsSync(path)) return;
     writeFileSync(path, text(), { flag: 'wx' });
-    written.push(path);
+    report.written.push(path);
   };
   add('mosquitto.conf', () => configurationText({ folder, port, hosts }));
   add('README.txt', () => readmeText(options));
   const configuration = join(folder, 'mosquitto.conf');
   if (excludesRemoteMembers(readFileSync(configuration, 'utf8'), hosts))
-    notes.push(alone(configuration, hosts));
-  const passwords = addPasswords(folder, users);
-  const sections = addSections(folder, users);
-  written.push(...passwords.written, ...sections.written);
-  notes.push(...passwords.notes, ...sections.notes);
-  return { written, notes, users: passwords.added };
-}
-
-interface Part {
-  readonly written: readonly string[];
-  readonly notes: readonly string[];
+    report.notes.push(
+      `${shownPath(configuration)} accepts only local connections, but members connect to ${hosts[0]}; remove the address from its ` +
+        'listener line',
+    );
+  addPasswords(folder, users, report);
+  addSections(folder, users, report);
+  return report;
 }
 
 /** Each user's password file is the source of truth. Mosquitto's file is derived from them. */
 function addPasswords(
   folder: string,
   users: readonly BrokerUser[],
-): Part & { added: readonly string[] } {
+  { written, notes, users: added }: SetUpReport,
+): void {
   const path = join(folder, 'roost.passwd');
   if (!existsSync(path)) writeNewSecret(path, '');
   const text = readFileSync(path, 'utf8');
   const known = usersIn(text);
-  const written: string[] = [];
-  const notes: string[] = [];
   const lines: string[] = [];
-  const added: string[] = [];
   for (const { id, name } of users) {
     const own = join(folder, 'passwords', `${id}.password`);
     if (known.includes(name)) {
-      if (!existsSync(own)) notes.push(lostPassword(path, own, name));
+      if (!existsSync(own))
+        notes.push(
+          `the password file for ${name} (${shownPath(own)}) was not found, which is fine if you moved it; if it is lost, run ` +
+            `mosquitto_passwd -D ${shownPath(path)} ${name} and repeat this command to generate a new password`,
+        );
       continue;
     }
     if (!existsSync(own)) {
@@ -93,40 +87,25 @@ function addPasswords(
   }
   const names = users.map(({ name }) => name);
   const others = known.filter((name) => !names.includes(name));
-  if (others.length > 0) notes.push(unknownUsersNote(path, others));
-  return { written, notes, added };
+  if (others.length > 0)
+    notes.push(
+      `these broker users are not in the swarm file but can still connect: ${others.join(', ')}; to remove one, run: ` +
+        `mosquitto_passwd -D ${shownPath(path)} NAME`,
+    );
 }
 
-function alone(path: string, hosts: readonly string[]): string {
-  return (
-    `${shownPath(path)} accepts only local connections, but members connect to ${hosts[0]}; remove the address from its ` +
-    'listener line'
-  );
-}
-
-function lostPassword(path: string, own: string, name: string): string {
-  return (
-    `the password file for ${name} (${shownPath(own)}) was not found, which is fine if you moved it; if it is lost, run ` +
-    `mosquitto_passwd -D ${shownPath(path)} ${name} and repeat this command to generate a new password`
-  );
-}
-
-function unknownUsersNote(path: string, names: readonly string[]): string {
-  return (
-    `these broker users are not in the swarm file but can still connect: ${names.join(', ')}; to remove one, run: ` +
-    `mosquitto_passwd -D ${shownPath(path)} NAME`
-  );
-}
-
-function addSections(folder: string, users: readonly BrokerUser[]): Part {
+function addSections(folder: string, users: readonly BrokerUser[], report: SetUpReport): void {
   const path = join(folder, 'roost.acl');
   const present = existsSync(path) ? readFileSync(path, 'utf8') : null;
   const { text, added, differing } = withSections(present, users);
-  const isNew = present === null || added.length > 0;
-  // Mosquitto warns about an access list that other users can read, and will refuse it in future.
-  if (isNew) writeAtomically(path, text, 0o600);
-  const note =
-    `the permissions of ${differing.join(', ')} in ${shownPath(path)} differ from what the swarm file requires; ` +
-    'unless this is intentional, delete those sections and repeat this command';
-  return { written: isNew ? [path] : [], notes: differing.length === 0 ? [] : [note] };
+  if (present === null || added.length > 0) {
+    // Mosquitto warns about an access list that other users can read, and will refuse it in future.
+    writeAtomically(path, text, 0o600);
+    report.written.push(path);
+  }
+  if (differing.length > 0)
+    report.notes.push(
+      `the permissions of ${differing.join(', ')} in ${shownPath(path)} differ from what the swarm file requires; ` +
+        'unless this is intentional, delete those sections and repeat this command',
+    );
 }

@@ -92,7 +92,9 @@ export function brokerUsers(
   }
   const members = new Map<string, { readonly kind: Member['kind']; readonly rights: Right[] }>();
   for (const config of zones)
-    for (const member of connectedMembers(config, leaving)) {
+    for (const member of allMembers(config, leaving)) {
+      // Behind a gateway, a member connects only for its radio.
+      if (config.telemetry !== null && !connectsToBroker(config, member.id)) continue;
       const id = logsInAs(config, member);
       // A visitor has rights in each of its zones, and an identical robot has those of all slots.
       const others = members.get(id)?.rights ?? [];
@@ -132,13 +134,7 @@ function distinct(rights: readonly Right[]): Right[] {
   return [...new Map(rights.map((right) => [right.join(' '), right])).values()];
 }
 
-/** A passive pad has no process. Behind a gateway, a member connects only for its radio. */
-function connectedMembers(config: SwarmConfig, leaving: readonly string[]): Member[] {
-  return allMembers(config, leaving).filter(
-    ({ id }) => config.telemetry === null || connectsToBroker(config, id),
-  );
-}
-
+/** A passive pad has no process. */
 function allMembers(
   { roster }: Pick<SwarmConfig, 'roster'>,
   leaving: readonly string[] = [],
@@ -179,10 +175,9 @@ function radioRights({ links, swarm, zone }: SwarmConfig): Right[] {
 function telemetryRights({ swarm, telemetry }: SwarmConfig, { kind, id }: Member): Right[] {
   const base = `roost/${swarm}/${kind}/${id}`;
   return [
-    ['write', `${base}/availability`],
-    ['write', `${base}/state`],
-    ['write', `${base}/event`],
-    ['write', `${base}/numbering`],
+    ...['availability', 'state', 'event', 'numbering'].map(
+      (leaf): Right => ['write', `${base}/${leaf}`],
+    ),
     ['read', `${base}/cmd/+`],
     ['write', `${base}/cmd/+/reply`],
     ['write', discoveryTopic({ swarm, id })],
@@ -215,17 +210,12 @@ function updateRights({ update, swarm }: SwarmConfig, { kind, id }: Member): Rig
 
 function vdaRights(swarm: string, id: string, serialTemplate?: string): Right[] {
   return VDA_VERSIONS.flatMap((version): Right[] => {
-    const { connection, state, instantActions, order } = vdaTopics(
-      version,
-      swarm,
-      id,
-      serialTemplate,
-    );
+    const topics = vdaTopics(version, swarm, id, serialTemplate);
     return [
-      ['write', connection],
-      ['write', state],
-      ['read', instantActions],
-      ['read', order],
+      ['write', topics.connection],
+      ['write', topics.state],
+      ['read', topics.instantActions],
+      ['read', topics.order],
     ];
   });
 }

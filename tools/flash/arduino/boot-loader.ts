@@ -66,11 +66,7 @@ async function call(port: BoardPort, timeouts?: BootLoaderTimeouts): Promise<Stk
   await port.reset();
   for (const times of CALLS) {
     if (client.lost !== null) break;
-    const answers = await client.sync(times * callMs).then(
-      () => true,
-      () => false,
-    );
-    if (answers) return client;
+    if (await client.sync(times * callMs)) return client;
   }
   await closePort(port);
   return null;
@@ -89,11 +85,7 @@ async function identify(client: Stk500Client, path: string): Promise<string> {
         `the board at ${path} has ${name}, but this firmware requires the ATmega328P of an Uno or Nano; nothing was written`,
       );
     }
-    const enters = await client.enter().then(
-      () => true,
-      () => false,
-    );
-    if (enters) return name;
+    if (await client.enter()) return name;
   }
   const why = client.lost ?? 'timed out';
   await client.close();

@@ -23,15 +23,11 @@ export const openBoardPort: OpenBoardPort = async (path, baudRate) => {
 
 /** A virtual port has no DTR or RTS lines. Opening it has already reset the board. */
 async function pullReset(stream: SerialPort): Promise<void> {
-  if (!(await setLines(stream, false))) return;
+  const setLines = (asserted: boolean): Promise<Error | null> =>
+    new Promise((resolve) => stream.set({ dtr: asserted, rts: asserted }, resolve));
+  if ((await setLines(false)) !== null) return;
   await sleep(LINE_MS);
-  await setLines(stream, true);
-}
-
-function setLines(stream: SerialPort, asserted: boolean): Promise<boolean> {
-  return new Promise((resolve) => {
-    stream.set({ dtr: asserted, rts: asserted }, (error) => resolve(error === null));
-  });
+  await setLines(true);
 }
 
 /**

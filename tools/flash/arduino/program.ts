@@ -69,26 +69,32 @@ export async function program(options: ProgramOptions): Promise<ProgramResult> {
         `the firmware is too large: ${image.length} bytes, but the board at ${path} has room for ${bootLoader.room}; nothing was written`,
       );
     }
-    const there = await matchingBytes(bootLoader, image, options);
+    const there = await matchingBytes(bootLoader, options, 'compare');
     same = there === image.length;
     if (probed.identity === null) {
-      found = { ...probed, empty: await isEmpty(bootLoader) };
+      const firstPage = await bootLoader.client.readPage(0);
+      found = { ...probed, empty: firstPage.every((byte) => byte === 0xff) };
       onFound(found);
     }
-    // Matching first pages (`there > 0`) are left from an interrupted attempt.
-    const known = probed.identity !== null || found.empty || there > 0 || force;
+    // Matching first pages are left from an interrupted attempt.
+    const known = probed.identity !== null || found.empty || there >= PAGE_BYTES || force;
     if (!known && !dryRun) {
       // The boot loader would time out during the prompt, so reconnect afterwards.
-      await leave(bootLoader);
-      if (!(await options.confirm())) throw new FlashError('refused', unknown(path));
+      await bootLoader.client.leave();
+      if (!(await options.confirm()))
+        throw new FlashError(
+          'refused',
+          `the board at ${path} contains unknown firmware, which may be a sketch that you want to keep; nothing was written. ` +
+            'Use --force to overwrite it',
+        );
       bootLoader = await reach(options, probed);
     }
     if (!dryRun && (!same || force)) {
-      await write(bootLoader, image, options);
-      await verify(bootLoader, image, options);
+      await write(bootLoader, options);
+      await verify(bootLoader, options);
     }
   } finally {
-    await leave(bootLoader);
+    await bootLoader.client.leave();
   }
   const { baud, chip } = bootLoader;
   const about = { found, bootLoader: { baud, chip } };
@@ -120,38 +126,10 @@ function silence(path: string, { identity }: ProbeResult): string {
   );
 }
 
-function unknown(path: string): string {
-  return (
-    `the board at ${path} contains unknown firmware, which may be a sketch that you want to keep; nothing was written. ` +
-    'Use --force to overwrite it'
-  );
-}
-
-async function leave({ client }: BootLoader): Promise<void> {
-  if (client.lost === null) await client.leave();
-  await client.close();
-}
-
-/** The number of image bytes already in flash, up to the first page that differs. */
-async function matchingBytes(
-  bootLoader: BootLoader,
-  image: Image,
-  options: ProgramOptions,
-): Promise<number> {
-  for (let at = 0; at < image.length; at += PAGE_BYTES) {
-    options.onProgress('compare', at, image.length);
-    const page = await pageAt(bootLoader, at, options, 'nothing was written');
-    if (differsAt(page, image, at) !== null) return at;
-  }
-  return image.length;
-}
-
-async function isEmpty({ client }: BootLoader): Promise<boolean> {
-  return (await client.readPage(0)).every((byte) => byte === 0xff);
-}
-
-async function write({ client }: BootLoader, image: Image, options: ProgramOptions): Promise<void> {
-  const { path, onProgress } = options;
+async function write(
+  { client }: BootLoader,
+  { path, image, onProgress }: ProgramOptions,
+): Promise<void> {
   for (let at = 0; at < image.length; at += PAGE_BYTES) {
     onProgress('write', at, image.length);
     try {
@@ -167,44 +145,35 @@ async function write({ client }: BootLoader, image: Image, options: ProgramOptio
   onProgress('write', image.length, image.length);
 }
 
-async function verify(
-  bootLoader: BootLoader,
-  image: Image,
-  options: ProgramOptions,
-): Promise<void> {
-  const { path, onProgress } = options;
-  for (let at = 0; at < image.length; at += PAGE_BYTES) {
-    onProgress('verify', at, image.length);
-    const page = await pageAt(bootLoader, at, options, 'run the same command again');
-    const mismatchAt = differsAt(page, image, at);
-    if (mismatchAt === null) continue;
-    throw new FlashError(
-      'unreachable',
-      `verification of the board at ${path} failed at byte ${mismatchAt}. The boot loader is intact; ` +
-        'run the same command again, and replace the USB cable or the board if the error persists',
-    );
-  }
-  onProgress('verify', image.length, image.length);
+async function verify(bootLoader: BootLoader, options: ProgramOptions): Promise<void> {
+  const { path, image, onProgress } = options;
+  const matching = await matchingBytes(bootLoader, options, 'verify');
+  if (matching === image.length) return onProgress('verify', image.length, image.length);
+  throw new FlashError(
+    'unreachable',
+    `verification of the board at ${path} failed at byte ${matching}. The boot loader is intact; ` +
+      'run the same command again, and replace the USB cable or the board if the error persists',
+  );
 }
 
-async function pageAt(
+/** The number of image bytes in flash before the first one that differs. */
+async function matchingBytes(
   { client }: BootLoader,
-  at: number,
-  { path, image }: ProgramOptions,
-  hint: string,
-): Promise<Uint8Array> {
-  return client.readPage(at).catch(() => {
-    throw new FlashError(
-      'unreachable',
-      `the board at ${path} stopped responding after ${at} of ${image.length} bytes were read${because(client.lost)}; ${hint}`,
-    );
-  });
-}
-
-/** The address of the first differing byte, or null. */
-function differsAt(page: Uint8Array, image: Image, at: number): number | null {
-  for (let i = 0; i < PAGE_BYTES; i += 1) if (page[i] !== image[at + i]) return at + i;
-  return null;
+  { path, image, onProgress }: ProgramOptions,
+  step: 'compare' | 'verify',
+): Promise<number> {
+  const hint = step === 'compare' ? 'nothing was written' : 'run the same command again';
+  for (let at = 0; at < image.length; at += PAGE_BYTES) {
+    onProgress(step, at, image.length);
+    const page = await client.readPage(at).catch(() => {
+      throw new FlashError(
+        'unreachable',
+        `the board at ${path} stopped responding after ${at} of ${image.length} bytes were read${because(client.lost)}; ${hint}`,
+      );
+    });
+    for (let i = 0; i < PAGE_BYTES; i += 1) if (page[i] !== image[at + i]) return at + i;
+  }
+  return image.length;
 }
 
 function because(lost: string | null): string {

@@ -36,35 +36,36 @@ export class Stk500Client {
     this.line = new PortAdapter(port);
   }
 
-  /** Resolves if a boot loader answers within `withinMs`, and rejects otherwise. */
-  async sync(withinMs: number): Promise<void> {
-    await this.send([statics.Cmnd_STK_GET_SYNC], { done: true, withinMs });
+  /** Whether a boot loader answers within `withinMs`. */
+  sync(withinMs: number): Promise<boolean> {
+    return this.accepts(statics.Cmnd_STK_GET_SYNC, withinMs);
   }
 
   /** The three bytes that identify the chip. */
   async signature(): Promise<Uint8Array> {
-    return this.send([statics.Cmnd_STK_READ_SIGN], { bytes: SIGNATURE_BYTES });
+    return this.send([statics.Cmnd_STK_READ_SIGN], SIGNATURE_BYTES);
   }
 
-  async enter(): Promise<void> {
-    await this.send([statics.Cmnd_STK_ENTER_PROGMODE], { done: true });
+  enter(): Promise<boolean> {
+    return this.accepts(statics.Cmnd_STK_ENTER_PROGMODE);
   }
 
   async readPage(address: number): Promise<Uint8Array> {
     await this.goTo(address);
     const command = [statics.Cmnd_STK_READ_PAGE, PAGE_BYTES >> 8, PAGE_BYTES & 0xff, FLASH];
-    return this.send(command, { bytes: PAGE_BYTES });
+    return this.send(command, PAGE_BYTES);
   }
 
   async writePage(address: number, page: Uint8Array): Promise<void> {
     await this.goTo(address);
     const head = [statics.Cmnd_STK_PROG_PAGE, page.length >> 8, page.length & 0xff, FLASH];
-    await this.send([...head, ...page], { done: true });
+    await this.send([...head, ...page]);
   }
 
-  /** Starts the firmware. Old boot loaders answer slowly, and the oldest not at all. */
+  /** Starts the firmware, and closes the port. Old boot loaders answer slowly, and the oldest not at all. */
   async leave(): Promise<void> {
-    await this.send([statics.Cmnd_STK_LEAVE_PROGMODE], { done: true }).catch(() => {});
+    if (this.lost === null) await this.accepts(statics.Cmnd_STK_LEAVE_PROGMODE);
+    await this.close();
   }
 
   /** Why the port was lost; null while it is open. */
@@ -76,9 +77,9 @@ export class Stk500Client {
   async drain(): Promise<void> {
     const untilMs = performance.now() + NOISY_MS;
     while (performance.now() < untilMs) {
-      this.line.forget();
+      this.line.waiting = [];
       await sleep(QUIET_MS);
-      if (!this.line.hasHeard) return;
+      if (this.line.waiting.length === 0) return;
     }
   }
 
@@ -88,20 +89,29 @@ export class Stk500Client {
 
   private async goTo(address: number): Promise<void> {
     const word = address >> 1;
-    await this.send([statics.Cmnd_STK_LOAD_ADDRESS, word & 0xff, word >> 8], { done: true });
+    await this.send([statics.Cmnd_STK_LOAD_ADDRESS, word & 0xff, word >> 8]);
   }
 
+  private accepts(command: number, timeout?: number): Promise<boolean> {
+    return this.send([command], 0, timeout).then(
+      () => true,
+      () => false,
+    );
+  }
+
+  /** Resolves to the `dataBytes` bytes of the answer. */
   private send(
     command: readonly number[],
-    answer: { readonly done?: true; readonly bytes?: number; readonly withinMs?: number },
+    dataBytes = 0,
+    timeout = this.answerMs,
   ): Promise<Uint8Array> {
-    this.line.forget();
-    const expected = answer.done
-      ? { responseData: statics.OK_RESPONSE }
-      : { responseLength: answer.bytes! + statics.OK_RESPONSE.length };
+    this.line.waiting = [];
+    const expected =
+      dataBytes === 0
+        ? { responseData: statics.OK_RESPONSE }
+        : { responseLength: dataBytes + statics.OK_RESPONSE.length };
     const cmd = Buffer.from([...command, statics.Sync_CRC_EOP]);
     return new Promise((resolve, reject) => {
-      const timeout = answer.withinMs ?? this.answerMs;
       sendCommand(this.line, { cmd, ...expected, timeout }, (error, bytes) => {
         // The first and last byte are framing.
         if (error === null) resolve(Uint8Array.from(bytes!.subarray(1, -1)));
@@ -117,8 +127,9 @@ export class Stk500Client {
  */
 class PortAdapter extends EventEmitter {
   lost: string | null = null;
+  /** The data that arrived while no listener was attached. */
+  waiting: Buffer[] = [];
   private readonly port: BoardPort;
-  private waiting: Buffer[] = [];
 
   constructor(port: BoardPort) {
     super();
@@ -138,18 +149,8 @@ class PortAdapter extends EventEmitter {
     else done(new Error(this.lost));
   }
 
-  /** True if data arrived while no listener was attached. */
-  get hasHeard(): boolean {
-    return this.waiting.length > 0;
-  }
-
-  forget(): void {
-    this.waiting = [];
-  }
-
   private handOn(): void {
-    const bytes = Buffer.concat(this.waiting);
-    this.waiting = [];
+    const bytes = Buffer.concat(this.waiting.splice(0));
     if (bytes.length > 0) this.emit('data', bytes);
   }
 

@@ -1,12 +1,12 @@
 /** Identifies what a folder would deploy and what a board has, part by part. */
 
-import { parseObject } from '../../../src/common/json.ts';
 import {
   type LiveSettings,
   liveSettingsOf,
   settingsDigest,
   sha256,
 } from '../../../firmware/update/index.ts';
+import { parseObject } from '../../../src/common/json.ts';
 import { type BoardShell, runAsRoot } from '../../shell/board-shell.ts';
 import type { EtcFile } from '../../shell/tar-stream.ts';
 import type { Versions } from '../../swarm-file/record.ts';
@@ -101,7 +101,7 @@ export async function readInstalledVersions(
 async function storedSettings(shell: BoardShell, id: string): Promise<LiveSettings | null> {
   const { stdout } = await runAsRoot(shell, STORED_SETTINGS, { args: [id] });
   // The member ignores a damaged file too.
-return (parseObject(stdout).settings as LiveSettings | undefined) ?? null;
+  return (parseObject(stdout).settings as LiveSettings | undefined) ?? null;
 }
 
 /** Git may convert line endings when it checks a file out. */

@@ -2,12 +2,8 @@
 
 import { formatDuration } from '../../../src/common/format.ts';
 import { type BoardShell, errorSummary } from '../../shell/board-shell.ts';
+import type { FlashReporter } from '../context.ts';
 import { isClockBehind } from './facts.ts';
-
-interface Reporter {
-  readonly log: (line: string) => void;
-  readonly warn: (line: string) => void;
-}
 
 /** A board that is only a folder, or a container, shares the clock of its host. */
 const ADVANCE = `
@@ -19,7 +15,10 @@ date -u -s "@$1" >/dev/null || exit
 { fake-hwclock save; hwclock --systohc; } >/dev/null 2>&1 || true`;
 
 /** Does nothing unless the clock is over a minute behind, and only warns if it cannot be set. */
-export async function advanceClock(shell: BoardShell, { log, warn }: Reporter): Promise<void> {
+export async function advanceClock(
+  shell: BoardShell,
+  { log, warn }: Pick<FlashReporter, 'log' | 'warn'>,
+): Promise<void> {
   // Read first, so that a slow answer does not look like a late clock.
   const askedAtMs = Date.now();
   const { stdout } = await shell.run('date +%s');

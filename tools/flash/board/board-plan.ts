@@ -3,8 +3,8 @@
 import type { Manifest } from '../../../firmware/update/index.ts';
 import { formatBytes } from '../../../src/common/format.ts';
 import { WIRE_VERSION } from '../../../src/wire/frame.ts';
+import type { ReleaseTree } from '../../release/tree.ts';
 import { describeProgram, type ProgramSummary } from '../program/transfer.ts';
-import type { LocalRelease } from '../release-source.ts';
 import { boardChanges, type EtcVersions, hasConfiguration } from './board-change.ts';
 import { checkFit, type Facts, isHealthy, isRunning, radioText } from './facts.ts';
 
@@ -18,7 +18,7 @@ export interface BoardSurvey extends EtcVersions {
   /** The board's address, for messages. */
   readonly board: string;
   readonly facts: Facts;
-  readonly release: Pick<LocalRelease, 'id' | 'manifest'> & { readonly fileCount: number };
+  readonly release: Pick<ReleaseTree, 'id' | 'manifest'> & { readonly fileCount: number };
   readonly program: ProgramSummary & { readonly fileCount: number };
   readonly etcPaths: readonly string[];
   readonly warnings: readonly string[];

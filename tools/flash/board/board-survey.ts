@@ -4,13 +4,13 @@ import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { SUMS_FILE } from '../../../firmware/update/index.ts';
+import type { ReleaseTree } from '../../release/tree.ts';
 import type { BoardShell } from '../../shell/board-shell.ts';
-import { warnOfAddress, warnOfHostNames } from '../../shell/host-names.ts';
-import { warnOfSystem } from '../../shell/system-needs.ts';
+import { addressWarnings, hostNameWarnings } from '../../shell/host-names.ts';
+import { systemWarnings } from '../../shell/system-needs.ts';
 import type { Etc } from '../etc/etc-files.ts';
 import { leakWarning } from '../program/notes.ts';
 import { planProgram } from '../program/transfer.ts';
-import type { LocalRelease } from '../release-source.ts';
 import type { EtcVersions } from './board-change.ts';
 import { type BoardSurvey, leastAction } from './board-plan.ts';
 import type { Facts } from './facts.ts';
@@ -28,18 +28,18 @@ export interface BoardTarget {
   readonly guard: Guard;
   readonly facts: Facts;
   readonly etc: Etc;
-  readonly release: LocalRelease;
+  readonly release: ReleaseTree;
 }
 
 /** Rejects with a FlashError. */
 export async function surveyBoard(target: BoardTarget): Promise<BoardSurvey> {
   const { shell, guard, facts, etc, release } = target;
-  const warnings: string[] = [];
-  const collector = { shell, warn: (line: string) => void warnings.push(line) };
-  await warnOfDevices(collector, etc.devices, facts.groups);
-  await warnOfSystem(collector, etc.needs);
-  await warnOfHostNames(collector, etc);
-  if (etc.zones[0]!.hub !== undefined) await warnOfAddress(collector, etc);
+  const warnings = [
+    ...(await deviceWarnings(shell, etc.devices, facts.groups)),
+    ...(await systemWarnings(shell, etc.needs)),
+    ...(await hostNameWarnings(shell, etc)),
+    ...(etc.zones[0]!.hub === undefined ? [] : await addressWarnings(shell, etc)),
+  ];
   const programHashes = facts.program ? await guard.programHashes() : null;
   const leak = leakWarning(etc.id, etc.program, programHashes);
   if (leak !== null) warnings.push(leak);
@@ -84,7 +84,7 @@ function summarize(
   return { id, digest, fixedDigest, etcPaths, program: { ...program, fileCount: files.length } };
 }
 
-function missingFiles(release: LocalRelease, there: ReadonlySet<string>): BoardSurvey['transfer'] {
+function missingFiles(release: ReleaseTree, there: ReadonlySet<string>): BoardSurvey['transfer'] {
   const lacking = release.files.filter(({ sha256 }) => !there.has(sha256)).map(({ path }) => path);
   const paths = [SUMS_FILE, ...lacking];
   return {
@@ -97,23 +97,26 @@ function missingFiles(release: LocalRelease, there: ReadonlySet<string>): BoardS
  * A missing serial port or pin is only a warning, because a device may be plugged in later.
  * `groups` are the groups that exist on the board.
  */
-export async function warnOfDevices(
-  { shell, warn }: { readonly shell: BoardShell; readonly warn: (line: string) => void },
+export async function deviceWarnings(
+  shell: BoardShell,
   devices: readonly string[],
   groups: readonly string[],
-): Promise<void> {
-  for (const [device, group] of GROUPS)
-    if (devices.some((path) => device.test(path)) && !groups.includes(group))
-      warn(
-        `${shell.shown} has no ${group} group, so the service may not be able to open ${devices.find((path) => device.test(path))}; ` +
-          `run ${shell.manualCommand(`sudo groupadd --system ${group}`)}, and assign the device to the group with a udev rule`,
-      );
+): Promise<string[]> {
+  const warnings = GROUPS.flatMap(([pattern, group]) => {
+    const device = devices.find((path) => pattern.test(path));
+    if (device === undefined || groups.includes(group)) return [];
+    return (
+      `${shell.shown} has no ${group} group, so the service may not be able to open ${device}; ` +
+      `run ${shell.manualCommand(`sudo groupadd --system ${group}`)}, and assign the device to the group with a udev rule`
+    );
+  });
   const script = 'for device; do [ -e "$device" ] || echo "$device"; done';
   const { stdout } = await shell.run(script, { args: devices, asRoot: true });
   for (const device of stdout.split('\n').filter((line) => line !== '')) {
     const hint = device.startsWith('/dev/gpiochip')
       ? 'the swarm file expects the GPIO pins of a Raspberry Pi'
       : 'plug it in, or correct the port in the swarm file';
-    warn(`${device} not found on ${shell.shown}; ${hint}`);
+    warnings.push(`${device} not found on ${shell.shown}; ${hint}`);
   }
+  return warnings;
 }

@@ -170,10 +170,7 @@ export function isClockBehind({ clockMs }: Pick<Facts, 'clockMs'>, nowMs: number
 /** The checks that apply to any release. Throws a FlashError for the first one that fails. */
 export function checkFacts(facts: Facts, demands: PreflightOptions): void {
   const { shell, id, nowMs, force } = demands;
-  const { shown } = shell;
-  const refuse = (what: string): never => {
-    throw new FlashError('refused', `${shown}: ${what}. Nothing was changed on the board`);
-  };
+  const refuse = (what: string): never => refuseBoard(shell, what);
   if (facts.init !== 'systemd')
     refuse(
       `Roost requires systemd, but the init system is ${facts.init || 'unknown'}; ` +
@@ -207,22 +204,26 @@ export function checkFacts(facts: Facts, demands: PreflightOptions): void {
 /** Throws a FlashError if the release is for another architecture or there is too little space. */
 export function checkFit(
   facts: Facts,
-  { shown }: Pick<BoardShell, 'shown'>,
+  shell: Pick<BoardShell, 'shown'>,
   manifest: Pick<Manifest, 'arch'>,
   bytesNeeded: number,
 ): void {
   if (manifest.arch !== facts.arch)
-    throw new FlashError(
-      'refused',
-      `${shown}: the package is built for ${manifest.arch}, but the board's architecture is ${facts.arch || 'unknown'}${
+    refuseBoard(
+      shell,
+      `the package is built for ${manifest.arch}, but the board's architecture is ${facts.arch || 'unknown'}${
         facts.arch === 'armhf' ? ' (32-bit; install a 64-bit operating system)' : ''
-      }; build a matching package with roost build --arch ${facts.arch === 'amd64' ? 'amd64' : 'arm64'}, or omit --image. Nothing was changed on the board`,
+      }; build a matching package with roost build --arch ${facts.arch === 'amd64' ? 'amd64' : 'arm64'}, or omit --image`,
     );
   const freeBytes = (facts.freeKib ?? Number.POSITIVE_INFINITY) * 1024;
   if (freeBytes < bytesNeeded)
-    throw new FlashError(
-      'refused',
-      `${shown}: not enough disk space (${formatBytes(bytesNeeded)} required, ${formatBytes(freeBytes)} free); free some space ` +
-        '(sudo apt-get clean, sudo journalctl --vacuum-size=50M). Nothing was changed on the board',
+    refuseBoard(
+      shell,
+      `not enough disk space (${formatBytes(bytesNeeded)} required, ${formatBytes(freeBytes)} free); free some space ` +
+        '(sudo apt-get clean, sudo journalctl --vacuum-size=50M)',
     );
+}
+
+function refuseBoard({ shown }: Pick<BoardShell, 'shown'>, what: string): never {
+  throw new FlashError('refused', `${shown}: ${what}. Nothing was changed on the board`);
 }

@@ -12,7 +12,6 @@ import { etcTarStream, releaseTar } from '../../shell/tar-stream.ts';
 import type { FlashReporter } from '../context.ts';
 import type { Etc } from '../etc/etc-files.ts';
 import { planProgram } from '../program/transfer.ts';
-import type { LocalRelease } from '../release-source.ts';
 import { advanceClock } from './board-clock.ts';
 import {
   actionLines,
@@ -25,7 +24,6 @@ import {
 } from './board-plan.ts';
 import type { BoardTarget } from './board-survey.ts';
 import { type Facts, isClockBehind } from './facts.ts';
-import type { Guard } from './guard.ts';
 import { runTrial } from './trial.ts';
 
 interface FlashRequest extends BoardTarget, FlashReporter {
@@ -75,17 +73,16 @@ async function flashDeployment(
   files: Etc['files'],
 ): Promise<Deployed> {
   const { id, guard, facts, etc, release, log } = request;
-  const before = facts.current?.release ?? null;
-  if (action === 'release') await send(request, guard, release, transfer, before);
+  if (action === 'release') await beforeSwitch(request, sendRelease(request, transfer));
   if (program.hasNewRequirements)
     log('installing the Python requirements on the board; this can take several minutes');
   const mode = action === 'program' || action === 'edit' ? (`--${action}` as const) : '--etc';
   const deploying = guard.deploy(release.id, mode, etcTarStream(files));
-  const deployment = await beforeSwitch(request, before, deploying);
+  const deployment = await beforeSwitch(request, deploying);
   const health = await runTrial(request, guard, {
     release: release.id,
     deployment,
-    before,
+    before: facts.current?.release ?? null,
     role: etc.role,
     need: isOtherWire
       ? ISOLATED_HEALTH
@@ -99,32 +96,25 @@ async function flashDeployment(
   return { deployment, health };
 }
 
-async function flashSettings(request: FlashRequest, files: Etc['files']): Promise<Deployed> {
-  const { id, guard, facts } = request;
-  const { release, deployment } = facts.current!;
-  const staging = guard.deploy(release, '--etc', etcTarStream(files));
-  const staged = await beforeSwitch(request, release, staging);
-  const health = await applySettings(request, staged);
-  request.detail(settingsText(id, { isDryRun: false }));
-  return { deployment, health };
-}
-
 const ASK_EVERY_MS = 500;
 
-/** Resolves to the member's health once it has confirmed them. Rejects with a FlashError. */
-async function applySettings(
-  { shell, waitMs, guard, etc }: FlashRequest,
-  deployment: number,
-): Promise<Facts['health']> {
-  await guard.apply(deployment);
+/** Resolves once the member has confirmed them. Rejects with a FlashError. */
+async function flashSettings(request: FlashRequest, files: Etc['files']): Promise<Deployed> {
+  const { id, shell, waitMs, guard, etc } = request;
+  const { release, deployment } = request.facts.current!;
+  await guard.apply(
+    await beforeSwitch(request, guard.deploy(release, '--etc', etcTarStream(files))),
+  );
   const isApplied = ({ health }: Facts): boolean => health.settings === etc.digest;
   const facts = await pollFor(() => guard.facts(), isApplied, waitMs, ASK_EVERY_MS);
-  if (isApplied(facts)) return facts.health;
-  throw new FlashError(
-    'time-out',
-    `${shell.shown}: the new settings are installed, but ${etc.id} has not confirmed them; restart it: ` +
-      shell.manualCommand(`sudo systemctl restart roost-${etc.role}`),
-  );
+  if (!isApplied(facts))
+    throw new FlashError(
+      'time-out',
+      `${shell.shown}: the new settings are installed, but ${etc.id} has not confirmed them; restart it: ` +
+        shell.manualCommand(`sudo systemctl restart roost-${etc.role}`),
+    );
+  request.detail(settingsText(id, { isDryRun: false }));
+  return { deployment, health: facts.health };
 }
 
 /** Requires the link, even if the previous one was down. The rest must be no worse than before. */
@@ -138,32 +128,26 @@ function demandWithoutPeers({ health }: Facts, { program }: Etc): string {
   ].join();
 }
 
-async function send(
+async function sendRelease(
   request: FlashRequest,
-  guard: Guard,
-  { id, folder }: LocalRelease,
   { paths, bytes }: BoardPlan['transfer'],
-  before: string | null,
 ): Promise<void> {
+  const { guard, release } = request;
   const beganMs = performance.now();
-  await beforeSwitch(request, before, guard.bootstrap());
-  const tar = releaseTar(folder, paths, (sent) => request.onBytes(Math.min(sent, bytes), bytes));
-  await beforeSwitch(request, before, guard.receive(id, tar));
+  await guard.bootstrap();
+  const tar = releaseTar(release.folder, paths, (sent) =>
+    request.onBytes(Math.min(sent, bytes), bytes),
+  );
+  await guard.receive(release.id, tar);
   request.detail(`sent and verified in ${formatSeconds(performance.now() - beganMs, 1)}`);
 }
 
 /** Adds to any FlashError before the switch that the board still runs its previous release. */
-async function beforeSwitch<T>(
-  { shell }: FlashRequest,
-  before: string | null,
-  act: Promise<T>,
-): Promise<T> {
-  try {
-    return await act;
-  } catch (error) {
+function beforeSwitch<T>({ shell, facts }: FlashRequest, act: Promise<T>): Promise<T> {
+  return act.catch((error: unknown) => {
     if (!(error instanceof FlashError)) throw error;
-    throw withBoardState(error, shell.shown, before);
-  }
+    throw withBoardState(error, shell.shown, facts.current?.release ?? null);
+  });
 }
 
 export function withBoardState(

@@ -6,6 +6,7 @@ import { type BoardShell, logIndented, runAsRoot } from '../../shell/board-shell
 import { FlashError } from '../../shell/flash-error.ts';
 import { MEMBER_ENV, TRACKED } from '../etc/etc-files.ts';
 import { lockBoard } from './board-lock.ts';
+import type { FlashReport } from './board-plan.ts';
 import { type Facts, healthText, isRunning } from './facts.ts';
 import { Guard } from './guard.ts';
 
@@ -40,15 +41,11 @@ interface RollBackRequest {
   readonly log: (line: string) => void;
 }
 
-interface RolledBack {
-  readonly id: string;
-  readonly board: string;
-  /** The release that runs now. `before` is the one that ran until the rollback. */
-  readonly release: string;
-  readonly deployment: number;
-  readonly before: string;
-  readonly health: Facts['health'];
-}
+/** `release` runs now, and `before` ran until the rollback. */
+type RolledBack = Pick<
+  FlashReport,
+  'id' | 'board' | 'release' | 'deployment' | 'before' | 'health'
+>;
 
 const ASK_EVERY_MS = 500;
 

@@ -19,13 +19,6 @@ import { Editor } from '../../swarm-file/editor.ts';
 import { type SwarmFile, textOf, writtenSettings } from '../../swarm-file/swarm-file.ts';
 import { spanAt, spliced } from '../../swarm-file/yaml-text.ts';
 
-interface BoardPath {
-  /** As written in the swarm file. May contain `%id`. */
-  readonly written: string;
-  /** Relative to `etc/` on the board. May contain `%id`. */
-  readonly onBoard: string;
-}
-
 /** Names in `etc/` that Roost reserves. */
 const OWN_NAMES = /^(swarm\.yaml.*|member\.env|members\.lock|files)$/;
 /** Paths that are safe in tar, in a shell and in a checksum list. */
@@ -41,13 +34,10 @@ export class BoardPaths {
     this.folder = folder;
   }
 
-  /** `written` is the path as it appears in the swarm file. */
-  boardPathOf(written: string): BoardPath {
+  /** `written` is as in the swarm file, and the result is relative to `etc/`. Both may contain `%id`. */
+  boardPathOf(written: string): string {
     const path = resolve(this.folder, written);
-    const known = this.assigned.get(path);
-    const onBoard = known ?? this.allocatePath(path, written);
-    this.assigned.set(path, onBoard);
-    return { written, onBoard };
+    return this.assigned.getOrInsertComputed(path, () => this.allocatePath(path, written));
   }
 
   private allocatePath(path: string, written: string): string {
@@ -116,18 +106,16 @@ function textWith(file: SwarmFile, removed: readonly Change[]): string {
   return String(document);
 }
 
-type Settings = Record<string, unknown>;
-
 /** A board's copy omits `battery`, whose changes would restart the member. It gets measured values only. */
-export function withoutBatteries(zone: Settings): Settings {
+export function withoutBatteries(zone: Record<string, unknown>): Record<string, unknown> {
   const copy = structuredClone(zone);
   for (const path of batteryPaths(zone))
-    delete (valueAt(copy, path.slice(0, -1)) as Settings).battery;
+    delete (valueAt(copy, path.slice(0, -1)) as typeof zone).battery;
   return copy;
 }
 
 /** Keeps every other byte, so that adding the setting to a deployed file changes no board. */
-function textWithoutBatteries(text: string, zone: Settings): string {
+function textWithoutBatteries(text: string, zone: Record<string, unknown>): string {
   if (batteryPaths(zone).length === 0) return text;
   const editor = new Editor('', text);
   if (editor.remove(batteryPaths(zone))) return editor.text;

@@ -11,7 +11,6 @@ import { bodyOf, requireNoHazard } from '../../../firmware/body/index.ts';
 import { parseBrokerUrl } from '../../../firmware/config/choices.ts';
 import {
   applySettings,
-  type BoardConfig,
   configError,
   findMember,
   IDENTICAL_ID,
@@ -33,7 +32,7 @@ import {
   radioDevice,
   unicastTransport,
 } from '../../../firmware/radio/index.ts';
-import { withoutLiveSettings } from '../../../firmware/update/index.ts';
+import { sha256, withoutLiveSettings } from '../../../firmware/update/index.ts';
 import { hasController, isRobot, type MemberIndex, memberId } from '../../../src/protocol/index.ts';
 import { brokerUrlsOf, usesHub } from '../../broker/hub-settings.ts';
 import { bridgeFiles } from '../../hub/bridge/plan.ts';
@@ -45,7 +44,7 @@ import { signatureWarnings } from '../../swarm-file/signature-warnings.ts';
 import { allZones, selectedZone } from '../../swarm-file/swarm-file.ts';
 import type { SecretSources } from '../program/private-files.ts';
 import { NO_PROGRAM, type Program, programOf } from '../program/program-files.ts';
-import { accessFiles, assertDeployable } from './access.ts';
+import { accessFiles, assertDeployable, flashedBoard } from './access.ts';
 import { type Change, newText } from './board-paths.ts';
 import { boardKey, type NamedFiles, type NamedFilesRequest, namedFiles } from './named-files.ts';
 
@@ -90,8 +89,7 @@ interface EtcRequest extends NamedFilesRequest, SecretSources {
 export function etcFilesOf(request: EtcRequest): Etc {
   const { id, env = process.env } = request;
   const config = selectedZone(request, { env, member: id });
-  const member = memberToFlash(config, id);
-  const role = isRobot(config.roster, member) ? 'robot' : 'pad';
+  const role = isRobot(config.roster, memberToFlash(config, id)) ? 'robot' : 'pad';
   if (role === 'pad') needController(config, id);
   if (!request.isInspection) assertDeployable(config, id);
   const stays = memberZones(request, config);
@@ -115,15 +113,19 @@ export function etcFilesOf(request: EtcRequest): Etc {
   const hashed = [...all, ...configs.flatMap(ownNumbering)];
   const digest = digestOf(hashed, request, variables);
   const fixedDigest = digestOf(hashed.map(fixedPart), request, variables);
-  const content = memberEnv(request, role, {
+  const memberEnv = Object.entries({
+    ROOST_ROLE: role,
+    ROOST_ID: id,
+    ROOST_MONITOR: request.monitor ? 'yes' : 'no',
+    ...request.settings,
     ...variables,
     [TRACKED]: 'yes',
     ROOST_FIXED: fixedDigest,
     ROOST_CONFIGURATION: digest,
-  });
+  }).map(([name, value]) => `${name}=${value}\n`);
   const lock = boardLockText(configs);
   if (lock !== null) all.push({ path: MEMBERS_LOCK, content: Buffer.from(lock), isSecret: false });
-  all.push({ path: MEMBER_ENV, content, isSecret: false });
+  all.push({ path: MEMBER_ENV, content: Buffer.from(memberEnv.join('')), isSecret: false });
   const program =
     request.program ?? (request.isInspection ? NO_PROGRAM : programOf(config, id, request));
   assertSeparate(config, all, program);
@@ -148,7 +150,7 @@ export function etcFilesOf(request: EtcRequest): Etc {
     digest,
     fixedDigest,
     devices,
-    needs: systemNeedsOf(boardToFlash(config, id), devices),
+    needs: systemNeedsOf(flashedBoard(config, id), devices),
     address: addressOf(config, id),
   };
 }
@@ -246,25 +248,6 @@ function movedText({ path, to }: Change): string {
   return `setting ${path.join('.')} to ${text} in the board's copy of the swarm file`;
 }
 
-function memberEnv(
-  { id, monitor, settings = {} }: EtcRequest,
-  role: string,
-  variables: Readonly<Record<string, string>>,
-): Buffer {
-  const lines = {
-    ROOST_ROLE: role,
-    ROOST_ID: id,
-    ROOST_MONITOR: monitor ? 'yes' : 'no',
-    ...settings,
-    ...variables,
-  };
-  return Buffer.from(
-    Object.entries(lines)
-      .map(([name, value]) => `${name}=${value}\n`)
-      .join(''),
-  );
-}
-
 /** The lock affects a member only where its numbering differs from the order of the swarm file. */
 function ownNumbering({ roster, fileRoster }: SwarmConfig): EtcFile[] {
   const content = Buffer.from(JSON.stringify(numberingOf(roster)));
@@ -284,14 +267,8 @@ function digestOf(
   variables: Readonly<Record<string, string>>,
 ): string {
   const hash = createHash('sha256').update(`${JSON.stringify([id, monitor, variables])}\n`);
-  for (const { path, content } of files) {
-    hash.update(`${createHash('sha256').update(content).digest('hex')}  ${path}\n`);
-  }
+  for (const { path, content } of files) hash.update(`${sha256(content)}  ${path}\n`);
   return hash.digest('hex').slice(0, 12);
-}
-
-function boardToFlash(config: SwarmConfig, id: string): BoardConfig {
-  return config.boards.get(memberId(config.roster, memberToFlash(config, id)))!;
 }
 
 /** Warns about a broker at localhost, which on the board means the board itself. */
@@ -341,7 +318,7 @@ function boardUrls({ boards }: SwarmConfig): string[] {
 }
 
 function devicesOf(config: SwarmConfig, id: string): string[] {
-  const board = boardToFlash(config, id);
+  const board = flashedBoard(config, id);
   const devices = (bodyOf(board).devices?.(board) ?? []).map(({ path }) => path);
   const radios = config.links.flatMap(
     (link) => radioDevice(link)?.path.replaceAll('%id', id) ?? [],

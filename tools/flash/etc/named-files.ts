@@ -5,6 +5,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { isMap, isSeq, parseDocument } from 'yaml';
+import type { KeyFile } from '../../../firmware/config/index.ts';
 import {
   ADMINISTRATOR_ID,
   completeHubPads,
@@ -88,47 +89,41 @@ export function namedFiles(
   const relocate = (path: Path): string | null => {
     const written = valueAt(value, path);
     if (typeof written !== 'string') return null;
-    const onBoard = into + paths.boardPathOf(written).onBoard;
+    const onBoard = into + paths.boardPathOf(written);
     const stays = written.replace(/^\.\//, '') === onBoard;
     if (!stays) changes.push({ path, to: `./${onBoard}` });
     return onBoard;
   };
-  const add = (
-    at: string,
-    who: string,
-    content: Buffer,
-    { isSecret }: { readonly isSecret: boolean },
-  ): void => {
-    files.push({ path: at.replaceAll('%id', who), content, isSecret });
+  const addPublic = (at: string, who: string, content: Buffer): void => {
+    files.push({ path: at.replaceAll('%id', who), content, isSecret: false });
+  };
+  const addSecret = (at: string, who: string, content: string | Buffer): void => {
+    files.push({ path: at.replaceAll('%id', who), content: Buffer.from(content), isSecret: true });
   };
 
   const keyAt = relocate(['key', 'file']);
   if (keyAt === null) changes.push({ path: ['key'], to: { file: `./${into}${KEY_FILE}` } });
   const keyFile = keyAt ?? into + KEY_FILE;
-  add(keyFile, id, Buffer.from(keyText), { isSecret: true });
+  addSecret(keyFile, id, keyText);
   const pads = padsHostedBy(config, id);
-  for (const pad of pads) {
-    const { text } = boardKey(config, pad, env);
-    add(hostedKeyPath(keyFile, pad), pad, Buffer.from(text), { isSecret: true });
-  }
+  for (const pad of pads)
+    addSecret(hostedKeyPath(keyFile, pad), pad, boardKey(config, pad, env).text);
 
   const passwordAt = relocate(['broker', 'passwordFile']);
   const ownEnv = { ...env, ROOST_BROKER_USER: '', ROOST_BROKER_PASSWORD: '' };
   for (const member of [id, ...pads]) {
     const { password } = memberCredentials(config, member, ownEnv);
-    if (passwordAt !== null && password !== null)
-      add(passwordAt, member, Buffer.from(`${password}\n`), { isSecret: true });
+    if (passwordAt !== null && password !== null) addSecret(passwordAt, member, `${password}\n`);
   }
   if (passwordAt !== null && monitor && passwordAt.includes('%id')) {
     const { password } = brokerCredentials(config, MONITOR_USER, ownEnv);
-    add(passwordAt, MONITOR_USER, Buffer.from(`${password}\n`), { isSecret: true });
+    addSecret(passwordAt, MONITOR_USER, `${password}\n`);
   }
   const authorityAt = relocate(['broker', 'caFile']);
-  if (authorityAt !== null)
-    add(authorityAt, id, contentOf(config.broker.caFile!), { isSecret: false });
+  if (authorityAt !== null) addPublic(authorityAt, id, contentOf(config.broker.caFile!));
 
   if (config.hub === id && monitor && usesHub(config))
-    add(TOKENS_FILE, id, contentOf(tokensPath(config)), { isSecret: true });
+    addSecret(TOKENS_FILE, id, contentOf(tokensPath(config)));
   if (config.bridge) changes.push({ path: ['bridge'], to: undefined });
   // The board's copy has only its zone, in which a hub from another zone would be unknown.
   const isHubElsewhere = config.hub !== undefined && !config.boards.has(config.hub);
@@ -143,7 +138,7 @@ export function namedFiles(
     if (isHubElsewhere && 'format' in target && target.format === 'ping')
       pings.push({ path, to: undefined });
     else if ('urlFile' in target)
-      add(relocate([...path, 'urlFile'])!, id, contentOf(target.urlFile), { isSecret: true });
+      addSecret(relocate([...path, 'urlFile'])!, id, contentOf(target.urlFile));
   }
   // Removing a target renumbers the later ones.
   changes.push(...pings.reverse());
@@ -151,7 +146,7 @@ export function namedFiles(
   for (const { path, who, board } of boardsIn(value, config)) {
     if (board === undefined || !isWired(board)) continue;
     const at = relocate([...path, 'file']);
-    if (at !== null) add(at, who, contentOf(board.file), { isSecret: false });
+    if (at !== null) addPublic(at, who, contentOf(board.file));
   }
   // With the old guard, the pads' lines need the settings that `guard: hub` implies.
   const text = withWaitingPads(
@@ -231,23 +226,20 @@ export function boardKey(
 ): BoardKey {
   // Identical robots share one key, because per-member keys need names.
   const own = config.anonymous && id === IDENTICAL_ID ? null : ownKey(config, id, env);
-  if (own !== null) return own;
-  const copied = loadKeyFile(config, ADMINISTRATOR_ID, env);
-  const mismatch = memberMismatch(copied, config, id);
-  if (mismatch) throw mismatch;
+  const key = own ?? fittingKey(config, id, ADMINISTRATOR_ID, env);
   const warning =
-    copied.member === id
+    own !== null || key.member === id
       ? null
       : `${id} gets a copy of the shared swarm key, so it cannot take part in key rotation; to give it its own key, run ` +
         'roost keygen --master and flash again (see docs/reference/without-hub.md)';
-  return { text: `${formatKeyFile(copied)}\n`, warning };
+  return { text: `${formatKeyFile(key)}\n`, warning };
 }
 
 /**
  * Derives the key from the master key, or reads the member's file written by `roost join`. Returns
  * null if neither exists.
  */
-function ownKey(config: SwarmConfig, id: string, env: NodeJS.ProcessEnv): BoardKey | null {
+function ownKey(config: SwarmConfig, id: string, env: NodeJS.ProcessEnv): KeyFile | null {
   if ('env' in config.key) return null;
   const { file } = config.key;
   const swarms = keyPath(file, ADMINISTRATOR_ID);
@@ -260,12 +252,21 @@ function ownKey(config: SwarmConfig, id: string, env: NodeJS.ProcessEnv): BoardK
         `${id} was revoked`,
         `if the robot was replaced or recovered, run ${commandFor('join', id, '--readmit --out -')} and flash again; otherwise delete its line`,
       );
-    return { text: `${formatKeyFile(memberFile(administrator, member))}\n`, warning: null };
+    return memberFile(administrator, member);
   }
   const members = keyPath(file, id);
-  if (members === swarms || !existsSync(members)) return null;
-  const given = loadKeyFile(config, id, env);
-  const mismatch = memberMismatch(given, config, id);
+  return members === swarms || !existsSync(members) ? null : fittingKey(config, id, id, env);
+}
+
+/** The key file of `owner`. Throws ConfigError if the member `id` cannot use it. */
+function fittingKey(
+  config: SwarmConfig,
+  id: string,
+  owner: string,
+  env: NodeJS.ProcessEnv,
+): KeyFile {
+  const key = loadKeyFile(config, owner, env);
+  const mismatch = memberMismatch(key, config, id);
   if (mismatch) throw mismatch;
-  return { text: `${formatKeyFile(given)}\n`, warning: null };
+  return key;
 }

@@ -1,6 +1,5 @@
 /** Tells from two boards' configurations whether their members can hear each other. */
 
-import { orNull } from '../../swarm-file/attempt.ts';
 import { posix } from 'node:path';
 import { parseBrokerUrl } from '../../../firmware/config/choices.ts';
 import {
@@ -11,6 +10,7 @@ import {
   valueAt,
 } from '../../../firmware/config/index.ts';
 import { linksIn, type Transport } from '../../../firmware/radio/index.ts';
+import { orNull } from '../../swarm-file/attempt.ts';
 import { SWARM_FILE } from './etc-files.ts';
 
 export interface Network {
@@ -33,7 +33,7 @@ export type ReadEtc = (path: string) => Promise<string | null>;
 /** Null for a board without a readable swarm file. */
 export async function networkOf(id: string, read: ReadEtc): Promise<Network | null> {
   const text = (await read(SWARM_FILE)) ?? '';
-const swarm = orNull(() => parseSource(text, SWARM_FILE).value);
+  const swarm = orNull(() => parseSource(text, SWARM_FILE).value);
   if (valueAt(swarm, ['radio']) === undefined) return null;
   const named = async (...setting: string[]): Promise<string | null> => {
     const path = valueAt(swarm, setting);
@@ -75,7 +75,6 @@ export function hasNewerKey(installed: Network | null, wanted: Network | null): 
     installed?.namespace === wanted?.namespace && (installed?.keyId ?? 0) > (wanted?.keyId ?? 0)
   );
 }
-
 
 /** Omits credentials and device paths, which do not change who is at the other end. */
 function endpoints(transport: Transport, written: unknown, id: string): string[] {

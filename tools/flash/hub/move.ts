@@ -1,6 +1,5 @@
 /** Works out how a swarm file must change so that its swarm moves to the hub, without writing it. */
 
-import { unlessInvalid } from '../../swarm-file/attempt.ts';
 import { accessSync, constants, readFileSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import {
@@ -9,7 +8,7 @@ import {
   withHubDefaults,
   withoutSecrets,
 } from '../../../firmware/config/index.ts';
-import { ConfigError } from '../../../firmware/index.ts';
+import type { ConfigError } from '../../../firmware/index.ts';
 import {
   changedSettings,
   type HubTarget,
@@ -17,6 +16,7 @@ import {
   type Settings,
   usesHub,
 } from '../../broker/hub-settings.ts';
+import { unlessInvalid } from '../../swarm-file/attempt.ts';
 import { Editor } from '../../swarm-file/editor.ts';
 import { allZones, type SwarmFile, textOf, writtenSettings } from '../../swarm-file/swarm-file.ts';
 import { flowText } from '../../swarm-file/yaml-text.ts';
@@ -43,7 +43,7 @@ export function planMove(request: MoveRequest): Move {
   if (udp === null || zones.length > 1) return moveWith({ ...request, udp: null });
   // UDP does not suit every ID, and members with different timings must never run together.
   const move = unlessInvalid(() => moveWith(request));
-if (move && isDeepStrictEqual(move.zones[0]!.timing, zones[0]!.timing)) return move;
+  if (move && isDeepStrictEqual(move.zones[0]!.timing, zones[0]!.timing)) return move;
   return moveWith({ ...request, udp: null });
 }
 

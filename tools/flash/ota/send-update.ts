@@ -24,8 +24,9 @@ import {
   signSettings,
   type UpdateBoard,
 } from '../../../firmware/update/index.ts';
+import type { ReleaseTree } from '../../release/tree.ts';
 import { FlashError } from '../../shell/flash-error.ts';
-import { type LocalRelease, requireSupported } from '../release-source.ts';
+import { requireSupported } from '../release-source.ts';
 import { type LocalProgram, localProgram, orderOf, Sender } from './sender.ts';
 import { type SendUpdateOptions, UpdateConnection } from './update-connection.ts';
 
@@ -48,7 +49,7 @@ type FilesOutcome = Omit<UpdateOutcome, 'hasNewSettings'>;
 
 /** What to send. The release is chosen once the board's architecture is known. */
 interface UpdateRequest extends SendUpdateOptions {
-  readonly release: (arch: Manifest['arch']) => Promise<LocalRelease>;
+  readonly release: (arch: Manifest['arch']) => Promise<ReleaseTree>;
   /** An error if the administrator's copy of the program cannot be deployed. */
   readonly program: LocalProgram | ConfigError;
   readonly warn: (line: string) => void;
@@ -140,7 +141,7 @@ function programObstacle(
 async function sendOrder(
   connection: UpdateConnection,
   request: UpdateRequest,
-  release: LocalRelease,
+  release: ReleaseTree,
   program: LocalProgram | undefined,
 ): Promise<number> {
   const { owner, key, downgrade } = request;
@@ -231,7 +232,7 @@ function knownArch({ arch }: UpdateBoard, id: string): Manifest['arch'] {
 }
 
 /** Fails fast on what the member would also refuse. */
-function refuseEarly(release: LocalRelease, board: UpdateBoard, options: SendUpdateOptions): void {
+function refuseEarly(release: ReleaseTree, board: UpdateBoard, options: SendUpdateOptions): void {
   const { id } = options.owner;
   const { arch } = release.manifest;
   if (arch !== board.arch) {

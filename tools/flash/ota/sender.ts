@@ -3,8 +3,8 @@
  * member requests. The member tracks what is missing, so the sender can restart at any time.
  */
 
-import { createHash, type KeyObject } from 'node:crypto';
-import { type FileHandle, open, readFile, stat } from 'node:fs/promises';
+import type { KeyObject } from 'node:crypto';
+import { open, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import {
@@ -20,8 +20,8 @@ import {
   signOrder,
 } from '../../../firmware/update/index.ts';
 import { byPath } from '../../release/sums.ts';
+import type { ReleaseTree } from '../../release/tree.ts';
 import { type ProgramFile, programList, programVersion } from '../program/program-files.ts';
-import type { LocalRelease } from '../release-source.ts';
 
 /** One day: long enough for the slowest link, and short enough to limit a leaked order. */
 const ORDER_VALIDITY_MS = 24 * 3600 * 1000;
@@ -46,8 +46,7 @@ export function localProgram(
   const contents = files.toSorted((a, b) => byPath(a.path, b.path)).map(({ content }) => content);
   const pooled = (content: Buffer): [string, Buffer] => {
     const hash = sha256(content);
-    if (!pool.has(hash)) pool.set(hash, content);
-    return [hash, pool.get(hash)!];
+    return [hash, pool.getOrInsert(hash, content)];
   };
   return {
     id: programVersion(files),
@@ -71,7 +70,7 @@ interface OrderFor {
 
 /** Builds and signs the order for a release, reading the file sizes from disk. */
 export async function orderOf(
-  release: LocalRelease,
+  release: ReleaseTree,
   { swarm, member, downgrade, nowMs, program }: OrderFor,
   key: KeyObject,
 ): Promise<SignedText<Order>> {
@@ -86,7 +85,7 @@ export async function orderOf(
     release: release.id,
     version,
     arch,
-    sums: createHash('sha256').update(sums).digest('hex'),
+    sums: sha256(sums),
     sumsBytes: sums.length,
     sizes,
     serial: Math.round(nowMs),
@@ -98,7 +97,7 @@ export async function orderOf(
 }
 
 interface SenderOptions {
-  readonly release: LocalRelease;
+  readonly release: ReleaseTree;
   readonly program?: LocalProgram | undefined;
   readonly order: SignedText<Order>;
   readonly key: KeyObject;
@@ -159,7 +158,10 @@ export class Sender {
     const path = this.paths.get(range.sha256);
     if (path === undefined) return;
     await using file = await open(path, 'r');
-    await this.sendChunks(range, (at, bytes) => piece(file, at, bytes));
+    await this.sendChunks(range, async (at, bytes) => {
+      const { buffer, bytesRead } = await file.read(Buffer.alloc(bytes), 0, bytes, at);
+      return buffer.subarray(0, bytesRead);
+    });
   }
 
   private async sendChunks(
@@ -174,10 +176,4 @@ export class Sender {
       while (!this.options.publish(chunk) && !this.closed) await sleep(FULL_MS);
     }
   }
-}
-
-async function piece(file: FileHandle, at: number, bytes: number): Promise<Buffer> {
-  const buffer = Buffer.alloc(bytes);
-  const { bytesRead } = await file.read(buffer, 0, bytes, at);
-  return buffer.subarray(0, bytesRead);
 }

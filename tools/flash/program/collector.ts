@@ -6,7 +6,6 @@
  * plain files.
  */
 
-import { orNull } from '../../swarm-file/attempt.ts';
 import { existsSync, readdirSync, readFileSync, type Stats, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, posix, relative, resolve, sep } from 'node:path';
 import {
@@ -17,10 +16,10 @@ import {
   shownPath,
 } from '../../../firmware/config/index.ts';
 import { formatBytes } from '../../../src/common/format.ts';
+import { orNull, realPath } from '../../swarm-file/attempt.ts';
 import { recordPath } from '../../swarm-file/record.ts';
 import type { FileNote, ProgramNotes, Reason } from './notes.ts';
 import { PrivateFiles, type SecretSources } from './private-files.ts';
-import { realPath } from '../../swarm-file/attempt.ts';
 import { gravest, type Secret } from './secret-search.ts';
 import { ACCESS_TOKENS } from './token-file.ts';
 

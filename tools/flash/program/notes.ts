@@ -22,11 +22,6 @@ export interface ProgramNotes {
   readonly exposed: readonly FileNote[];
 }
 
-interface NoteReporter {
-  detail(line: string): void;
-  warn(line: string): void;
-}
-
 const MAX_LEFT_OUT_PATHS = 20;
 /** With a umask of 077, every file is private. */
 const MAX_EXPOSED_PATHS = 5;
@@ -35,7 +30,7 @@ const MAX_EXPOSED_PATHS = 5;
 export function reportNotes(
   programs: readonly ProgramNotes[],
   isDryRun: boolean,
-  reporter: NoteReporter,
+  reporter: Record<'detail' | 'warn', (line: string) => void>,
 ): void {
   for (const { reason, paths } of byReason(programs.flatMap(({ leftOut }) => leftOut))) {
     const isCut = !isDryRun && paths.length > MAX_LEFT_OUT_PATHS;

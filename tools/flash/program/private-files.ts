@@ -4,7 +4,6 @@
  * its name, its real location and its content.
  */
 
-import { orNull, realPath } from '../../swarm-file/attempt.ts';
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { constants, gunzipSync } from 'node:zlib';
@@ -19,15 +18,21 @@ import {
 import { MONITOR_USER } from '../../../firmware/mqtt/index.ts';
 import { brokerUrlsOf, NOTIFY_FILE } from '../../broker/hub-settings.ts';
 import { masterPathBeside } from '../../keys/master.ts';
+import { orNull, realPath } from '../../swarm-file/attempt.ts';
 import {
   CONTENTS,
+  gravest,
+  type Level,
   NAMES,
   PASSWORD_NAME,
   PASSWORD_TEXT,
+  type Rule,
+  type Secret,
+  search,
+  shortText,
   URL_TEXT,
   WHOLE_TEXTS,
-} from './secret-rules.ts';
-import { gravest, type Level, type Rule, type Secret, search, shortText } from './secret-search.ts';
+} from './secret-search.ts';
 import { ACCESS_TOKENS, readTokenFile } from './token-file.ts';
 
 interface NearbyFile {
@@ -251,7 +256,6 @@ function readSmall(path: string): Buffer {
   return (isSmall && orNull(() => readFileSync(path))) || Buffer.alloc(0);
 }
 
-
 /**
  * Lists the files around the swarm file, where users keep secrets that it does not name.
  * The nearest files come first. Links to files are followed, and links to folders are not.
@@ -276,7 +280,6 @@ function nearbyFiles(root: string): NearbyFile[] {
   return files;
 }
 
-
 /** Expands to at most about 64 MB. */
 const GZIP_HEAD_BYTES = 64 * 1024;
 const ZIP_TAIL_BYTES = 1024 * 1024;
@@ -290,8 +293,8 @@ const PRIVATE_ENTRY =
 function gzipHead(content: Buffer): Buffer | null {
   if (content[0] !== 0x1f || content[1] !== 0x8b) return null;
   const head = content.subarray(0, GZIP_HEAD_BYTES);
-// The first bytes may have matched by chance.
-return orNull(() => gunzipSync(head, { finishFlush: constants.Z_SYNC_FLUSH }));
+  // The first bytes may have matched by chance.
+  return orNull(() => gunzipSync(head, { finishFlush: constants.Z_SYNC_FLUSH }));
 }
 
 /** Whether a zip file lists an entry with the name of one of Roost's secrets. */

@@ -3,8 +3,6 @@
  * everything in `files` and `requirements`. On the board they lie in `etc/`, next to the swarm file.
  */
 
-import { parseObject } from '../../../src/common/json.ts';
-import { unlessInvalid } from '../../swarm-file/attempt.ts';
 import { dirname, isAbsolute, posix, sep } from 'node:path';
 import {
   type BoardConfig,
@@ -15,8 +13,10 @@ import {
   shownPath,
 } from '../../../firmware/config/index.ts';
 import { sha256 } from '../../../firmware/update/index.ts';
+import { parseObject } from '../../../src/common/json.ts';
 import { allRobots } from '../../../src/protocol/index.ts';
 import { byPath } from '../../release/sums.ts';
+import { unlessInvalid } from '../../swarm-file/attempt.ts';
 import { selectedZones } from '../../swarm-file/swarm-file.ts';
 import { Collector, type ProgramFile } from './collector.ts';
 import { commandOf, pythonModuleOf, scriptOf } from './command.ts';

@@ -2,34 +2,49 @@
 
 import { randomBytes } from 'node:crypto';
 import type { SwarmConfig } from '../../../firmware/config/index.ts';
+import { shownPath } from '../../../firmware/config/index.ts';
 import { swarmCommand } from '../../../firmware/index.ts';
 import { writeAtomically } from '../../../firmware/store/index.ts';
 import type { Manifest } from '../../../firmware/update/index.ts';
 import { errorMessage } from '../../../src/common/format.ts';
+import { hostAndPort, mainBroker } from '../../broker/hub-settings.ts';
+import { brokerFiles } from '../../hub/broker-files.ts';
 import { clearRetained } from '../../hub/leavers.ts';
+import { discardHubSecrets, renewHubCertificates } from '../../hub/secrets.ts';
 import { recordPlans } from '../../members/adopt-plans.ts';
+import type { BoardShell } from '../../shell/board-shell.ts';
 import { FlashError } from '../../shell/flash-error.ts';
 import { rememberAddress } from '../../shell/ssh/known-address.ts';
 import { readSwarmFile, selectedZone } from '../../swarm-file/swarm-file.ts';
 import { boardChanges, resultText } from '../board/board-change.ts';
+import { advanceClock } from '../board/board-clock.ts';
 import { type FlashReport, factsLine, planBoard } from '../board/board-plan.ts';
 import { refreshSurvey } from '../board/board-survey.ts';
 import { checkFacts } from '../board/facts.ts';
 import { flashBoard } from '../board/flash-board.ts';
 import type { ConnectedBoard } from '../board/guard.ts';
-import type { FlashRun } from '../context.ts';
-import { type MonitorPage, monitorPage, pageLines, startMonitor } from '../hub/monitor.ts';
-import { applyHubStep } from './apply-hub.ts';
+import type { FlashReporter, FlashRun } from '../context.ts';
+import { applyBroker, installMosquitto, removeBroker } from '../hub/broker-service.ts';
+import {
+  BRIDGE_CONNECTED,
+  bridgeStatus,
+  type MonitorPage,
+  monitorPage,
+  networkAddress,
+  pageLines,
+  startMonitor,
+} from '../hub/monitor.ts';
+import { ANONYMOUS_FILE, acceptsAnonymous, canReach } from '../hub/survey.ts';
 import { readBoard } from './connections.ts';
+import type { HubSurvey } from './hub-survey.ts';
 import { keptSettings } from './hub-survey.ts';
-import { checkFiles, keepSecrets, reportFiles, type ZoneTarget } from './load.ts';
+import { checkFiles, etcOf, keepSecrets, reportFiles, type ZoneTarget } from './load.ts';
 import { lockOut } from './lock-out.ts';
-import { etcOf } from './member-etc.ts';
 import { updateMembers } from './members.ts';
 import { isRenamed } from './moving-pads.ts';
+import type { HubStep, InZone, Step } from './plan.ts';
 import { withProgress } from './progress.ts';
 import { rollOut } from './rollout.ts';
-import type { InZone, Step } from './steps.ts';
 import type { OpenZone, Session, Surveyed } from './survey.ts';
 
 /** What the steps have achieved so far. */
@@ -56,6 +71,8 @@ interface Lockout {
 /** The errors of these steps already list the boards, or come after all boards are done. */
 const WITHOUT_PROGRESS: readonly Step['kind'][] = ['roll-out', 'update-members'];
 
+const PLAIN_PORT = 1883;
+
 /** Rejects with a FlashError or a ConfigError. */
 export async function applyStep(
   application: Application,
@@ -67,12 +84,11 @@ export async function applyStep(
   const run = { ...session, options };
   if (step.kind === 'lock-out') {
     const ids = await lockOut(run, currentConfig(zone), step.replaced);
-    return ids.length === 0
-      ? null
-      : {
-          ids,
-          zone: { options, config: currentConfig(zone), ids: zone.ids, programs: zone.programs },
-        };
+    if (ids.length === 0) return null;
+    return {
+      ids,
+      zone: { options, config: currentConfig(zone), ids: zone.ids, programs: zone.programs },
+    };
   }
   try {
     await dispatch({ ...application, session: run }, zone, step);
@@ -89,13 +105,14 @@ async function dispatch(
   zone: OpenZone,
   step: InZone<Exclude<Step, { kind: 'lock-out' }>>,
 ): Promise<void> {
-  const { session, survey, applied } = application;
-  const { options, reporter } = session;
-  switch (step.kind) {
+  const { session } = application;
+const { options, reporter } = session;
+switch (step.kind) {
     case 'note':
       return reporter[step.level](step.text);
     case 'record-members':
-      return recordMembers(application, step.zone);
+      zone.base.accept();
+      return recordPlans(zone.members, reporter.log);
     case 'keep-secrets':
       return keepSecrets(session.secrets, session);
     case 'write-swarm-file':
@@ -126,19 +143,13 @@ async function dispatch(
     case 'clear-retained':
       return takeOffPage(session, currentConfig(zone), step.ids);
     default:
-      applied.page = (await applyHubStep(session, survey.hub!, step)) ?? applied.page;
+      return applyHubStep(application, step);
   }
 }
 
 /** Unlike `zone.config`, this has the numbering and the settings that earlier steps wrote. */
 function currentConfig({ options, etc }: ZoneTarget): SwarmConfig {
   return selectedZone(options, { member: etc?.id });
-}
-
-function recordMembers({ session, opened }: Application, zone: number): void {
-  const { base, members } = opened[zone]!;
-  base.accept();
-  recordPlans(members, session.reporter.log);
 }
 
 function writeSwarmFile({ session, survey, applied }: Application): void {
@@ -218,4 +229,90 @@ async function takeOffPage(
       `${errorMessage(error)}; to take ${lockedOut.join(', ')} off the page, run: ${swarmCommand('clean', '--force')}`,
     ),
   );
+}
+
+async function applyHubStep(
+  { session, survey, applied }: Application,
+  step: HubStep,
+): Promise<void> {
+  const { reporter, connections, secrets } = session;
+  const hub = survey.hub!;
+  const { id, facts, zones } = hub;
+  const shell = await connections.shell(id);
+  const config = zones[0]!;
+  const broker = mainBroker(config)!;
+  switch (step.kind) {
+    case 'install-mosquitto':
+      reporter.log(`installing mosquitto on ${id}; this can take a few minutes`);
+      // apt rejects package lists that seem to come from the future.
+      await advanceClock(shell, reporter);
+      return installMosquitto(shell, reporter);
+    case 'replace-hub-secrets':
+      discardHubSecrets(config);
+      secrets.complete(zones);
+      return reporter.warn(
+        `switch off ${step.deletedHub} afterward, because its monitor would send false alarms. The page gets a new token`,
+      );
+    case 'renew-certificates': {
+      const { written, notes } = renewHubCertificates(config);
+      if (written.length > 0) reporter.log(`renewed ${written.map(shownPath).join(', ')}`);
+      for (const note of notes) reporter.warn(note);
+      return;
+    }
+    case 'configure-broker':
+      if (await applyBroker(shell, brokerFiles(zones, step.leaving)))
+        reporter.detail(`the broker is running at ${broker.shown}`);
+      return;
+    case 'check-broker':
+      if (await canReach(await connections.shell(step.id), broker, facts)) return;
+      throw new FlashError(
+        'unreachable',
+        `${step.id} cannot connect to ${broker.shown}; open TCP port ${broker.port} in the firewall of ${id}, ` +
+          `and check that ${step.id} can resolve ${broker.host}. No board was flashed`,
+      );
+    case 'remove-broker':
+      return removeBroker(await connections.shell(step.id));
+    case 'check-old-listener':
+      return warnOfOldListener(hub, shell, reporter);
+    case 'start-monitor':
+      await startMonitor(shell);
+      applied.page = await monitorPage(shell, broker.host);
+      return;
+    case 'check-bridge': {
+      const status = await bridgeStatus(shell);
+      if (status === BRIDGE_CONNECTED) reporter.log('the bridge is connected');
+      else if (status !== null)
+        reporter.warn(
+          `the bridge is down, and keeps trying: ${status}. The login and caFile of the other broker belong under bridge`,
+        );
+    }
+  }
+}
+
+async function warnOfOldListener(
+  { id, zones, facts, before, move }: HubSurvey,
+  shell: BoardShell,
+  reporter: FlashReporter,
+): Promise<void> {
+  const plugs = zones
+    .flatMap(({ boards }) => [...boards.values()])
+    .filter(({ kind }) => kind === 'plug');
+  const unused = `is still open to anyone on the network, ${plugs.length > 0 ? 'and a smart plug may still need it' : 'but flashed members no longer use it'}`;
+  const own = facts.hasAnonymousFile ? await networkAddress(shell) : null;
+  if (own !== null && (await acceptsAnonymous(shell, own, PLAIN_PORT))) {
+    const close = `sudo mv ${ANONYMOUS_FILE} ${ANONYMOUS_FILE}.off`;
+    reporter.warn(
+      `the old anonymous listener on port ${PLAIN_PORT} of ${id} ${unused}. If nothing else needs it, close it: ` +
+        `${shell.manualCommand(close)} && ${shell.manualCommand('sudo systemctl restart mosquitto')}`,
+    );
+    return;
+  }
+  if (
+    move &&
+    before?.scheme === 'mqtt' &&
+    (await acceptsAnonymous(shell, before.host, before.port))
+  )
+    reporter.warn(
+      `the old anonymous listener at ${hostAndPort(before.host, before.port)} ${unused}. If nothing else needs it, remove it from that broker's configuration`,
+    );
 }

@@ -34,12 +34,12 @@ import { hasBroker } from '../hub/broker-service.ts';
 import { hubMonitor } from '../hub/monitor.ts';
 import { type Move, planMove } from '../hub/move.ts';
 import { brokerHost, type HubFacts, surveyHub } from '../hub/survey.ts';
+import type { Connections } from './connections.ts';
 
 interface HubRequest {
   readonly options: FlashOptions;
   readonly id: string;
-  readonly shell: BoardShell;
-  /** The boards that will be flashed, by zone. The hub is in the first zone, if in any. */
+  readonly connections: Connections /** The boards that will be flashed, by zone. The hub is in the first zone, if in any. */;
   readonly boardsByZone: readonly (readonly ConnectedBoard[])[];
   /** What the boards of the first zone use so far. */
   readonly networks: readonly Network[];
@@ -71,7 +71,8 @@ export interface HubSurvey {
 
 /** Changes no board, and its new secrets last only if they are kept. Rejects with a FlashError or a ConfigError. */
 export async function compareHub(request: HubRequest): Promise<HubSurvey> {
-  const { options, id, shell, boardsByZone, networks, secrets, lockedOut } = request;
+  const { options, id, boardsByZone, networks, secrets, lockedOut } = request;
+  const shell = await request.connections.shell(id);
   const boards = boardsByZone[0]!;
   const current = allZones(options);
   const config = current[0]!;

@@ -1,15 +1,12 @@
 /** Selects the boards of a run, and checks their local files before any board is contacted. */
 
 import { dirname } from 'node:path';
-import {
-  configError,
-  findMember,
-  type SwarmConfig,
-  shownPath,
-} from '../../../firmware/config/index.ts';
-import { swarmCommand } from '../../../firmware/index.ts';
-import { MONITOR_USER } from '../../../firmware/mqtt/index.ts';
-import { TOKENS_FILE, usesHub } from '../../broker/hub-settings.ts';
+import type { SwarmConfig } from '../../../firmware/config/index.ts';
+import { configError, findMember, shownPath } from '../../../firmware/config/index.ts';
+import { swarmCommand, UserError } from '../../../firmware/index.ts';
+import { LOCAL_BROKER_VARIABLE, MONITOR_USER } from '../../../firmware/mqtt/index.ts';
+import { isLoopbackHost } from '../../../firmware/radio/index.ts';
+import { mainBroker, TOKENS_FILE, usesHub } from '../../broker/hub-settings.ts';
 import { type NewSecrets, passwordPath } from '../../hub/secrets.ts';
 import { ignoreSecrets } from '../../keys/secret-files.ts';
 import {
@@ -19,11 +16,12 @@ import {
   selectedZone,
   selectedZones,
 } from '../../swarm-file/swarm-file.ts';
+import type { PreservedSettings } from '../board/facts.ts';
 import type { FlashOptions, FlashRun } from '../context.ts';
-import type { Etc } from '../etc/etc-files.ts';
+import { type Etc, etcFilesOf } from '../etc/etc-files.ts';
+import { hubMonitor, NEW_MONITOR_OPTIONS } from '../hub/monitor.ts';
 import { reportNotes } from '../program/notes.ts';
 import type { Program, ProgramFile } from '../program/program-files.ts';
-import { etcOf } from './member-etc.ts';
 
 /** The boards to flash in one zone. */
 export interface ZoneTarget {
@@ -148,4 +146,45 @@ export function keepSecrets(
   if (paths.length === 0) return;
   ignoreSecrets(dirname(options.config), [TOKENS_FILE]);
   reporter.log(`created ${paths.map(shownPath).join(', ')}; update your backup of this folder`);
+}
+
+export function isHub(config: SwarmConfig, id: string): boolean {
+  return config.hub === id && usesHub(config);
+}
+
+/** Builds the board's configuration from local files only. Throws a ConfigError. */
+export function etcOf(
+  options: FlashOptions,
+  id: string,
+  onBoard?: PreservedSettings,
+  program?: Program,
+): Etc {
+  const home = namedHub(options) === id ? selectedZone(options, { member: id }) : null;
+  const runsHub = home !== null && isHub(home, id);
+  if (runsHub && options.monitor === false)
+    throw new UserError(
+      `${id} is the hub, which always runs the monitor; remove --no-monitor`,
+      'usage',
+    );
+  const kept = runsHub ? hubMonitor(onBoard) : onBoard;
+  const { monitor = kept?.monitor } = options;
+  return etcFilesOf({
+    ...options,
+    id,
+    monitor,
+    hasOldGuard: options.oldGuard?.includes(id),
+    settings: {
+      // A monitor that already runs is never opened to the network unasked.
+      ...(monitor && !kept?.monitor && { ROOST_MONITOR_OPTIONS: NEW_MONITOR_OPTIONS }),
+      ...kept?.settings,
+      ...(runsHub && localBroker(home)),
+    },
+    isInspection: options.status || options.rollback,
+    program,
+  });
+}
+
+function localBroker(config: SwarmConfig): Record<string, string> {
+  const { host, port } = mainBroker(config)!;
+  return isLoopbackHost(host) ? {} : { [LOCAL_BROKER_VARIABLE]: `${host}:${port}` };
 }

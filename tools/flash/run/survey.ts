@@ -31,8 +31,7 @@ import { type ReleaseSource, requireSupported } from '../release-source.ts';
 import { type Adoption, surveyAdoption } from './adoption.ts';
 import type { Connections } from './connections.ts';
 import { compareHub, type HubSurvey, keptSettings } from './hub-survey.ts';
-import { reportFiles, type Targets, type ZoneTarget } from './load.ts';
-import { etcOf } from './member-etc.ts';
+import { etcOf, reportFiles, type Targets, type ZoneTarget } from './load.ts';
 import { surveyMembers } from './members.ts';
 import { inHandoverOrder, isRenamed, requireStopped } from './moving-pads.ts';
 import type { Survey, ZoneSurvey } from './plan.ts';
@@ -78,11 +77,24 @@ export async function surveySwarm(
     const boards = inHandoverOrder(target.config, await session.connections.reach(target.ids));
     opened.push(await openZone(session, target, boards).catch(failIn(target)));
   }
-  const hub = await surveyHubOf(session, targets, opened, lockedOut).catch(failIn(opened[0]!));
+  const plannedLock = plannedLockOf(opened);
+  const { hubId } = targets;
+  const hub =
+    hubId === null
+      ? null
+      : await compareHub({
+          options: { ...opened[0]!.options, plannedLock },
+          id: hubId,
+          connections: session.connections,
+          boardsByZone: opened.map(({ boards }) => boards),
+          networks: [...opened[0]!.networks.values()],
+          secrets: session.secrets,
+          lockedOut,
+        }).catch(failIn(opened[0]!));
   const zones: ZoneSurvey[] = [];
   for (const zone of opened) {
     const text = hub?.move?.text ?? zone.options.text;
-    const options = { ...zone.options, text, plannedLock: plannedLockOf(opened) };
+    const options = { ...zone.options, text, plannedLock };
     const survey = await surveyZone(session, { ...zone, options }, hub).catch(failIn(zone));
     const isAsked = !options.dryRun && lockedOut.length === 0;
     const running = isAsked
@@ -142,24 +154,6 @@ async function readRunning(zone: OpenZone): Promise<ZoneSurvey['running']> {
   return { config, lock, states, witnesses };
 }
 
-async function surveyHubOf(
-  { connections, secrets }: Session,
-  { hubId }: Targets,
-  zones: readonly OpenZone[],
-  lockedOut: readonly string[],
-): Promise<HubSurvey | null> {
-  if (hubId === null) return null;
-  return compareHub({
-    options: { ...zones[0]!.options, plannedLock: plannedLockOf(zones) },
-    id: hubId,
-    shell: await connections.shell(hubId),
-    boardsByZone: zones.map(({ boards }) => boards),
-    networks: [...zones[0]!.networks.values()],
-    secrets,
-    lockedOut,
-  });
-}
-
 async function surveyZone(
   { packages }: Session,
   zone: OpenZone,
@@ -181,10 +175,9 @@ async function surveyZone(
     const { command } = etc.program;
     const software = await checkSoftware(board.shell, { id, command, mayRefuse });
     programDoubts.push(...(await checkSyntax(board.shell, etc.program, survey.program.changed)));
-    const target = { arch: release.manifest.arch, folder: dirname(config.file) };
-    programDoubts.push(
-      ...nativeModuleProblems(etc.program, { ...target, changed: survey.program.changed }),
-    );
+    const { changed } = survey.program;
+    const target = { arch: release.manifest.arch, folder: dirname(config.file), changed };
+    programDoubts.push(...nativeModuleProblems(etc.program, target));
     const hasKeptState = facts.id === null && (await hasState(board.shell, id));
     boards.push({ ...survey, moves, hasKeptState, warnings: [...survey.warnings, ...software] });
   }

@@ -4,7 +4,7 @@
 
 import type { SystemNeeds } from '../../shell/system-needs.ts';
 import type { Card } from './card.ts';
-import type { CardSettings } from './settings.ts';
+import type { CardSettings, Wifi } from './settings.ts';
 
 /** The same on Bookworm and Trixie. */
 export const BOARD_MOUNT = '/boot/firmware';
@@ -53,6 +53,12 @@ export interface PlannedFile {
 
 export function textFile(path: string, text: string, what: string): PlannedFile {
   return { path, content: Buffer.from(text), isSecret: false, what };
+}
+
+/** Only the key makes such a file secret. */
+export function wifiFile(path: string, text: string, { ssid, key }: Wifi): PlannedFile {
+  const what = `Wi-Fi network ${ssid} (${key === null ? 'no password' : 'key is wiped on first boot'})`;
+  return { ...textFile(path, text, what), isSecret: key !== null };
 }
 
 /**

@@ -10,7 +10,6 @@
 import { accessSync, constants, readdirSync, readFileSync, statfsSync } from 'node:fs';
 import { join } from 'node:path';
 import { configError } from '../../../firmware/config/index.ts';
-import type { ConfigError } from '../../../firmware/index.ts';
 
 /** A supported release of Raspberry Pi OS. */
 export type CardOs = 'trixie' | 'bookworm';
@@ -34,7 +33,14 @@ const KERNELS_32 = ['kernel.img', 'kernel7.img', 'kernel7l.img'];
 export function readCard(folder: string, os: CardOs | 'auto'): Card {
   const names = namesIn(folder);
   const missing = ['config.txt', 'cmdline.txt'].filter((name) => !names.has(name));
-  if (missing.length > 0) throw noBootPartition(folder, names, missing);
+  if (missing.length > 0)
+    throw configError(
+      folder,
+      names.has('etc')
+        ? "this is the card's root partition (rootfs), not its boot partition"
+        : `not a Raspberry Pi OS boot partition (missing ${missing.join(' and ')})`,
+      'specify the mount point of the bootfs partition, which your file manager shows when you insert the card',
+    );
   const issue = firstLine(textOf(folder, 'issue.txt', names));
   checkBits(folder, names);
   const found = os === 'auto' ? releaseOf(folder, names, issue) : os;
@@ -71,17 +77,6 @@ function namesIn(folder: string): ReadonlySet<string> {
   }
 }
 
-function noBootPartition(folder: string, names: ReadonlySet<string>, missing: string[]) {
-  const what = names.has('etc')
-    ? "this is the card's root partition (rootfs), not its boot partition"
-    : `not a Raspberry Pi OS boot partition (missing ${missing.join(' and ')})`;
-  return configError(
-    folder,
-    what,
-    'specify the mount point of the bootfs partition, which your file manager shows when you insert the card',
-  );
-}
-
 /** All images have the 64-bit kernel. Only 32-bit images also have the others. */
 function checkBits(folder: string, names: ReadonlySet<string>): void {
   const other = KERNELS_32.find((name) => names.has(name));
@@ -103,12 +98,8 @@ function releaseOf(folder: string, names: ReadonlySet<string>, issue: string): C
   const isNew = names.has('initramfs8') || /^auto_initramfs=1/m.test(config);
   const date = /\b(\d{4}-\d{2})-\d{2}\b/.exec(issue)?.[1];
   if (isNew && date !== undefined && date >= FIRST_BOOKWORM) return 'bookworm';
-  throw unknownOs(folder, issue);
-}
-
-function unknownOs(folder: string, issue: string): ConfigError {
   const what = issue === '' ? 'issue.txt is missing' : `issue.txt: ${issue}`;
-  return configError(
+  throw configError(
     folder,
     `cannot detect the operating system release (${what})`,
     'write Raspberry Pi OS Lite (64-bit) Trixie or Bookworm to the card; for a custom image based on ' +

@@ -21,16 +21,17 @@ import {
   SCRIPT_NAME,
   textFile,
   type Writer,
+  wifiFile,
 } from './card-request.ts';
+import type { Wifi } from './settings.ts';
 import { withoutTokens, withRegion } from './system-setup.ts';
-import type { Wifi } from './wifi.ts';
 
 const SCRIPT = `${BOARD_MOUNT}/${PAYLOAD_FOLDER}/${SCRIPT_NAME}`;
 
 export const cloudInit: Writer = {
   files(card, request) {
     const { settings, job } = request;
-    const files = [
+    return [
       textFile('user-data', userData(request), 'hostname, user, SSH key and first-boot command'),
       ...networkFile(card, settings.wifi),
       ...cmdlineFile(card, request),
@@ -41,7 +42,6 @@ export const cloudInit: Writer = {
         'new instance ID, which makes cloud-init run again',
       ),
     ];
-    return files;
   },
   foreign({ folder }, { settings }) {
     const replaced = ['user-data', ...(settings.wifi === null ? [] : ['network-config'])];
@@ -94,12 +94,7 @@ runcmd:
 /** If no Wi-Fi is requested, empties a network-config left by an earlier flash. */
 function networkFile({ folder }: Card, wifi: Wifi | null): PlannedFile[] {
   const path = join(folder, 'network-config');
-  if (wifi !== null) {
-    const what = `Wi-Fi network ${wifi.ssid} (${wifi.key === null ? 'no password' : 'key is wiped on first boot'})`;
-    return [
-      { ...textFile('network-config', networkConfig(wifi), what), isSecret: wifi.key !== null },
-    ];
-  }
+  if (wifi !== null) return [wifiFile('network-config', networkConfig(wifi), wifi)];
   if (!existsSync(path) || !isOurs(readFileSync(path, 'utf8'))) return [];
   return [
     textFile('network-config', `# ${MARK}: no Wi-Fi\n`, 'clears the previous Wi-Fi settings'),

@@ -16,15 +16,15 @@ import {
   type CardRequest,
   MARK,
   PAYLOAD_FOLDER,
-  type PlannedFile,
   REPORT_NAME,
   SCRIPT_NAME,
   textFile,
   type Writer,
+  wifiFile,
 } from './card-request.ts';
 import { WIPE } from './first-boot.ts';
+import type { Wifi } from './settings.ts';
 import { withoutTokens, withRegion } from './system-setup.ts';
-import type { Wifi } from './wifi.ts';
 
 const RUN_NAME = 'firstrun.sh';
 const KEYFILE_NAME = 'wifi.nmconnection';
@@ -42,7 +42,9 @@ export const firstRun: Writer = {
     const base = withoutTokens(cmdline, ANY_RUN);
     const line = [wifi === null ? base : withRegion(base, wifi.country), ...OURS].join(' ');
     return [
-      ...(wifi === null ? [] : [keyfile(wifi)]),
+      ...(wifi === null
+        ? []
+        : [wifiFile(`${PAYLOAD_FOLDER}/${KEYFILE_NAME}`, keyfileText(wifi), wifi)]),
       textFile(
         `${PAYLOAD_FOLDER}/${RUN_NAME}`,
         firstRunScript(request),
@@ -58,15 +60,6 @@ export const firstRun: Writer = {
     return run === undefined || run === OURS[0] ? found : [...found, 'cmdline.txt'];
   },
 };
-
-function keyfile(wifi: Wifi): PlannedFile {
-  const wiped = wifi.key === null ? 'no password' : 'key is wiped on first boot';
-  const path = `${PAYLOAD_FOLDER}/${KEYFILE_NAME}`;
-  return {
-    ...textFile(path, keyfileText(wifi), `Wi-Fi network ${wifi.ssid} (${wiped})`),
-    isSecret: wifi.key !== null,
-  };
-}
 
 /**
  * A NetworkManager keyfile, which is ignored unless only root can read it. `powersave=2` turns power

@@ -6,7 +6,8 @@
 import { readFileSync } from 'node:fs';
 import { configError, shownPath } from '../../../firmware/config/index.ts';
 import { sha256 } from '../../../firmware/update/index.ts';
-import { openReleaseSource, type PackageChoice } from '../release-source.ts';
+import type { FlashOptions, FlashReporter } from '../context.ts';
+import { openReleaseSource } from '../release-source.ts';
 import type { Card, CardOs } from './card.ts';
 import {
   type CardPackage,
@@ -94,8 +95,8 @@ export const CARD_ARCH = 'arm64' as const;
 
 /** Throws ConfigError if the package is damaged or for another architecture. */
 export async function cardPackage(
-  choice: PackageChoice,
-  reporter: { readonly log: (line: string) => void },
+  choice: Pick<FlashOptions, 'image'>,
+  reporter: Pick<FlashReporter, 'log'>,
 ): Promise<CardPackage> {
   const { image } = choice;
   await using packages = openReleaseSource(choice, reporter);

@@ -13,6 +13,7 @@ import {
   rmdirSync,
   rmSync,
   statSync,
+  writeFileSync,
   writeSync,
 } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -165,12 +166,6 @@ function commitFile(folder: string, { path, isSecret }: PlannedFile): void {
 export function wipeFile(path: string): void {
   const size = statSync(path, { throwIfNoEntry: false })?.size;
   if (size === undefined) return;
-  const file = openSync(path, 'r+');
-  try {
-    writeSync(file, Buffer.alloc(size));
-    fsyncSync(file);
-  } finally {
-    closeSync(file);
-  }
+  writeFileSync(path, Buffer.alloc(size), { flag: 'r+', flush: true });
   rmSync(path);
 }

@@ -20,7 +20,7 @@ import { dirname, join } from 'node:path';
 import { configError } from '../../../firmware/config/index.ts';
 import { type Manifest, SUMS_FILE, sha256, sha256OfFile } from '../../../firmware/update/index.ts';
 import { hashFiles, parseSums, sumsText } from '../sums.ts';
-import { type ReleaseTree, readCachedTree, readTree } from '../tree.ts';
+import { type ReleaseTree, readTree } from '../tree.ts';
 import { cachedBuild } from './cache.ts';
 import {
   COMMON_FOLDER,
@@ -55,7 +55,7 @@ export async function buildRelease(request: BuildRequest): Promise<ReleaseTree> 
   const folder = await cachedBuild(`${request.arch}-${sha256(sums).slice(0, 16)}`, {
     async isValid(entry) {
       const release = join(entry, 'release');
-      cached = await readCachedTree(release, request.installed).catch(() => null);
+      cached = await readTree(release, undefined, request.installed).catch(() => null);
       return cached !== null;
     },
     async write(entry) {

@@ -1,11 +1,9 @@
 /** The user's cache of builds and downloads. Everything in it can be deleted at any time. */
 
-import { createHash } from 'node:crypto';
 import { mkdir, mkdtemp, readdir, rename, rm, stat, utimes } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { configError } from '../../../firmware/index.ts';
-import type { PinnedPackage } from './pins.ts';
 
 /** A cached build is kept this long after its last use. */
 const KEPT_MS = 7 * 24 * 60 * 60 * 1000;
@@ -14,12 +12,6 @@ const UNWRITABLE = ['EACCES', 'EPERM', 'EROFS', 'ENOTDIR', 'EEXIST', 'ENOENT'];
 /** The path of the cache folder, which may not exist yet. */
 export function cacheFolder(): string {
   return join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'roost');
-}
-
-/** Where a downloaded package is kept. The folder appears only after verification. */
-export function cachedPackageFolder({ name, version, integrity }: PinnedPackage): string {
-  const digest = createHash('sha256').update(integrity).digest('hex').slice(0, 12);
-  return join(cacheFolder(), 'npm', `${name.replaceAll(/[@/]/g, '_')}-${version}-${digest}`);
 }
 
 interface CacheEntry {

@@ -4,7 +4,7 @@
  */
 
 import { execFile } from 'node:child_process';
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { readFile, rm } from 'node:fs/promises';
 import { createRequire } from 'node:module';
@@ -14,7 +14,7 @@ import { configError } from '../../../firmware/index.ts';
 import { MAX_ROUND_TRIP_MS } from '../../../firmware/mqtt/index.ts';
 import { sha256OfFile } from '../../../firmware/update/index.ts';
 import { FlashError } from '../../shell/flash-error.ts';
-import { cachedPackageFolder, cacheFolder, ensureCached } from './cache.ts';
+import { cacheFolder, ensureCached } from './cache.ts';
 import type { PinnedPackage } from './pins.ts';
 
 const TIMEOUT_MS = 30 * 60_000;
@@ -38,7 +38,13 @@ export async function npmPackage(pin: PinnedPackage, log: (line: string) => void
   for (const modules of createRequire(import.meta.url).resolve.paths(pin.name) ?? []) {
     if (await isValid(join(modules, pin.name))) return join(modules, pin.name);
   }
-  const folder = cachedPackageFolder(pin);
+  // The folder appears only after verification.
+  const name = `${pin.name.replaceAll(/[@/]/g, '_')}-${pin.version}`;
+  const folder = join(
+    cacheFolder(),
+    'npm',
+    `${name}-${hash('sha256', pin.integrity).slice(0, 12)}`,
+  );
   await ensureCached(folder, { isValid, write: (into) => unpack(pin, into, log) });
   return folder;
 }
@@ -67,9 +73,7 @@ async function unpack(
 ): Promise<void> {
   const isSupplied = existsSync(suppliedArchive(pin));
   const archive = isSupplied ? suppliedArchive(pin) : await download(pin, folder, log);
-  const actual = `sha512-${createHash('sha512')
-    .update(await readFile(archive))
-    .digest('base64')}`;
+  const actual = `sha512-${hash('sha512', await readFile(archive), 'base64')}`;
   if (actual !== pin.integrity) {
     const spec = `${pin.name}@${pin.version}`;
     throw configError(

@@ -1,10 +1,11 @@
 /** Packages a release as a tarball, or as a Debian package whose scripts pass it to the guard. */
 
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
+import { buffer } from 'node:stream/consumers';
 import { constants, createGzip, createZstdCompress } from 'node:zlib';
 import { Header } from 'tar';
 import { SUMS_FILE } from '../../../firmware/update/index.ts';
@@ -51,11 +52,7 @@ function entriesOf({ folder, files }: ReleaseTree, below: string): ArchiveEntry[
 }
 
 async function deb(tree: ReleaseTree): Promise<Buffer> {
-  const copyright = {
-    path: `./${DOC_FOLDER}/copyright`,
-    content: join(ROOT, 'LICENSE'),
-    isProgram: false,
-  };
+  const copyright = { path: `./${DOC_FOLDER}/copyright`, content: join(ROOT, 'LICENSE') };
   const files = [...entriesOf(tree, `./${DEB_FOLDER}`), copyright];
   return writeAr([
     { name: 'debian-binary', bytes: Buffer.from('2.0\n') },
@@ -73,17 +70,15 @@ async function controlEntries(
     0,
   );
   const sums = await Promise.all(
-    files.map(async ({ path, content }) => {
-      const md5 = createHash('md5')
-        .update(await readFile(content as string))
-        .digest('hex');
-      return `${md5}  ${path.slice(2)}\n`;
-    }),
+    files.map(
+      async ({ path, content }) =>
+        `${hash('md5', await readFile(content as string))}  ${path.slice(2)}\n`,
+    ),
   );
   return [
-    { path: './', content: null, isProgram: false },
-    { path: './control', content: Buffer.from(controlText(tree, kib)), isProgram: false },
-    { path: './md5sums', content: Buffer.from(sums.join('')), isProgram: false },
+    { path: './', content: null },
+    { path: './control', content: Buffer.from(controlText(tree, kib)) },
+    { path: './md5sums', content: Buffer.from(sums.join('')) },
     ...SCRIPTS.map((name) => ({
       path: `./${name}`,
       content: readFileSync(join(ROOT, 'firmware/system/debian', name)),
@@ -118,7 +113,7 @@ interface ArchiveEntry {
   readonly path: string;
   /** A local path or the bytes themselves; null for a folder. */
   readonly content: string | Uint8Array | null;
-  readonly isProgram: boolean;
+  readonly isProgram?: boolean;
 }
 
 const BLOCK = 512;
@@ -157,7 +152,7 @@ async function* tarOf(entries: readonly ArchiveEntry[]): AsyncGenerator<Uint8Arr
 
 /** Reproducible tar archives: sorted entries with fixed times, owners and modes. */
 export async function tarGz(entries: readonly ArchiveEntry[]): Promise<Buffer> {
-  return collect(Readable.from(tarOf(entries)).pipe(createGzip({ level: GZIP_LEVEL })));
+  return buffer(Readable.from(tarOf(entries)).pipe(createGzip({ level: GZIP_LEVEL })));
 }
 
 async function tarZst(entries: readonly ArchiveEntry[]): Promise<Buffer> {
@@ -165,13 +160,7 @@ async function tarZst(entries: readonly ArchiveEntry[]): Promise<Buffer> {
     [constants.ZSTD_c_compressionLevel]: ZSTD_LEVEL,
     [constants.ZSTD_c_checksumFlag]: 1,
   };
-  return collect(Readable.from(tarOf(entries)).pipe(createZstdCompress({ params })));
-}
-
-async function collect(stream: AsyncIterable<Buffer>): Promise<Buffer> {
-  const pieces: Buffer[] = [];
-  for await (const piece of stream) pieces.push(piece);
-  return Buffer.concat(pieces);
+  return buffer(Readable.from(tarOf(entries)).pipe(createZstdCompress({ params })));
 }
 
 /** Adds one entry for each ancestor folder of the files. */
@@ -181,5 +170,5 @@ function withFolders(files: readonly ArchiveEntry[]): ArchiveEntry[] {
     for (let at = path.indexOf('/'); at >= 0; at = path.indexOf('/', at + 1))
       folders.add(path.slice(0, at + 1));
   }
-  return [...[...folders].map((path) => ({ path, content: null, isProgram: false })), ...files];
+  return [...[...folders].map((path) => ({ path, content: null })), ...files];
 }

@@ -25,8 +25,7 @@ import {
   skippingGreeting,
   withoutMark,
 } from './greeting.ts';
-import { type ChangedHostKey, changedHostKey, replaceHostKey } from './host-key.ts';
-import { sshError } from './ssh-error.ts';
+import { type ChangedHostKey, changedHostKey, replaceHostKey, sshError } from './ssh-error.ts';
 
 interface SshOptions extends PromptOptions {
   /** Overrides the ssh program, as ROOST_SSH does. */
@@ -65,10 +64,9 @@ export async function openSshShell(options: SshOptions): Promise<BoardShell> {
         'unreachable',
         `${options.address}: cannot run shell commands on the board: ${errorSummary(seen)}`,
       );
-    const root = await rootAccess(seen.stdout, options, (argv, first) =>
+    connection.root = await rootAccess(seen.stdout, options, (argv, first) =>
       connection.send(argv, { first }),
     );
-    connection.root = root;
     return connection;
   } catch (error) {
     await connection.close();
@@ -82,12 +80,17 @@ class Connection implements BoardShell {
   private readonly options: SshOptions;
   /** A private folder for the control socket, whose path must be short. */
   private readonly folder = mkdtempSync(join(tmpdir(), 'roost-ssh-'));
+  private readonly settings: readonly string[];
   private isOpen = false;
   private isFirstAttempt = true;
 
   constructor(options: SshOptions) {
     this.options = options;
     this.shown = options.address;
+    // Without a terminal, a prompt would block forever.
+    const batchMode = `BatchMode=${options.isInteractive ? 'no' : 'yes'}`;
+    const all = [...SETTINGS, `ControlPath=${join(this.folder, 'c')}`, batchMode];
+    this.settings = all.flatMap((one) => ['-o', one]);
   }
 
   manualCommand(command: string): string {
@@ -102,17 +105,9 @@ class Connection implements BoardShell {
     return `ssh${terminal} ${quoted(this.options.address)} ${isPlain ? remote : quoted(remote)}`;
   }
 
-  async run(
-    script: string,
-    { args = [], asRoot = false, input, onLine, isCleanup = false }: RunOptions = {},
-  ): Promise<CommandResult> {
+  run(script: string, { args = [], asRoot, ...more }: RunOptions = {}): Promise<CommandResult> {
     const { argv, first }: SudoPrefix = asRoot ? sudoPrefix(this.root) : { argv: [], first: '' };
-    return this.send([...argv, 'sh', '-c', script, 'roost', ...args], {
-      first,
-      isCleanup,
-      ...(input ? { input } : {}),
-      ...(onLine ? { onLine } : {}),
-    });
+    return this.send([...argv, 'sh', '-c', script, 'roost', ...args], { ...more, first });
   }
 
   async send(
@@ -124,17 +119,15 @@ class Connection implements BoardShell {
     if (signal?.aborted) throw new FlashError('interrupted', `${address}: interrupted`);
     const { isOpen: wasOpen, isFirstAttempt } = this;
     this.isFirstAttempt = false;
-    const command = markedCommand(argv);
-    const ran = await runProgram([this.program(), ...this.settings(), '--', address, command], {
+    const ran = await this.ssh([...this.settings, '--', address, markedCommand(argv)], {
       ...more,
-      ...(more.onLine && { onLine: skippingGreeting(more.onLine) }),
+      onLine: more.onLine && skippingGreeting(more.onLine),
       env: { ...process.env, LC_ALL: 'C' },
       signal,
       // Show stderr to the user only while connecting. Later it belongs to the command.
       ...(wasOpen ? {} : { onStderr: (text) => onStderr(withoutMark(text)) }),
     });
     const end = { ...ran, stdout: afterGreeting(ran.stdout), stderr: afterGreeting(ran.stderr) };
-    if (signal?.aborted) throw new FlashError('interrupted', `${address}: interrupted`);
     if (end.code !== SSH_FAILED) {
       this.isOpen = true;
       return { ...end, isCut: end.code === null };
@@ -147,11 +140,8 @@ class Connection implements BoardShell {
   }
 
   async close(): Promise<void> {
-    const { address } = this.options;
     if (this.isOpen)
-      await runProgram([this.program(), ...this.settings(), '-O', 'exit', '--', address], {}).catch(
-        () => {},
-      );
+      await this.ssh([...this.settings, '-O', 'exit', '--', this.shown]).catch(() => {});
     rmSync(this.folder, { recursive: true, force: true });
   }
 
@@ -161,27 +151,17 @@ class Connection implements BoardShell {
     const key = changedHostKey(stderr);
     if (key === null || !(await confirmHostKey?.(key))) return false;
     await replaceHostKey(key, async (setting) => {
-      const args = ['-o', setting, ...this.settings(), '--', address, 'true'];
-      const end = await runProgram([this.program(), ...args], { signal });
-      if (signal?.aborted) throw new FlashError('interrupted', `${address}: interrupted`);
-      return end.stderr;
+      const args = ['-o', setting, ...this.settings, '--', address, 'true'];
+      return (await this.ssh(args, { signal })).stderr;
     });
     return true;
   }
 
-  private program(): string {
-    return this.options.program ?? (process.env.ROOST_SSH || 'ssh');
-  }
-
-  private settings(): string[] {
-    const { isInteractive } = this.options;
-    // Without a terminal, a prompt would block forever.
-    const all = [
-      ...SETTINGS,
-      `ControlPath=${join(this.folder, 'c')}`,
-      `BatchMode=${isInteractive ? 'no' : 'yes'}`,
-    ];
-    return all.flatMap((one) => ['-o', one]);
+  private async ssh(args: readonly string[], more: Parameters<typeof runProgram>[1] = {}) {
+    const program = this.options.program ?? (process.env.ROOST_SSH || 'ssh');
+    const end = await runProgram([program, ...args], more);
+    if (more.signal?.aborted) throw new FlashError('interrupted', `${this.shown}: interrupted`);
+    return end;
   }
 }
 
@@ -211,8 +191,6 @@ interface PromptOptions {
 const MAX_GUESSES = 2;
 
 /**
- * Determines how the login user becomes root on a board: already root, passwordless sudo, or sudo
- * with a password.
  * The prefixes for a command and for its stdin. `-k` makes sudo ignore cached credentials: a
  * password that sudo did not read would become the command's input.
  */
@@ -228,8 +206,9 @@ export function sudoPrefix(access: RootAccess | null): SudoPrefix {
 }
 
 /**
- * `seen` is the probe's output: the uid and the sudo mode. Rejects with a FlashError if the user
- * cannot become root.
+ * Determines how the login user becomes root on a board: already root, passwordless sudo, or sudo
+ * with a password. `seen` is the probe's output: the uid and the sudo mode. Rejects with a
+ * FlashError if the user cannot become root.
  */
 export async function rootAccess(
   seen: string,
@@ -241,15 +220,12 @@ export async function rootAccess(
   if (sudo === 'free') return { by: 'sudo' };
   const hint =
     'log in as a user with root access, or add "USER ALL=(ALL) NOPASSWD: ALL" to a file in /etc/sudoers.d on the board';
-  if (sudo !== 'asks')
-    throw new FlashError(
-      'refused',
-      `${address}: this user is not root, and sudo is not installed; ${hint}`,
-    );
+  const refusal = (what: string): FlashError =>
+    new FlashError('refused', `${address}: ${what}; ${hint}`);
+  if (sudo !== 'asks') throw refusal('this user is not root, and sudo is not installed');
   if (!isInteractive)
-    throw new FlashError(
-      'refused',
-      `${address}: this user cannot run sudo without a password, and there is no terminal to prompt for one; ${hint}`,
+    throw refusal(
+      'this user cannot run sudo without a password, and there is no terminal to prompt for one',
     );
   const attempt = (password: string): Promise<CommandResult> => {
     const { argv, first } = sudoPrefix({ by: 'password', password });
@@ -264,8 +240,5 @@ export async function rootAccess(
     return { by: 'password', password };
   }
   const may = /not in the sudoers|not allowed|may not run sudo/.test(tried.stderr);
-  throw new FlashError(
-    'refused',
-    `${address}: ${may ? 'this user is not allowed to use sudo' : 'incorrect sudo password'}; ${hint}`,
-  );
+  throw refusal(may ? 'this user is not allowed to use sudo' : 'incorrect sudo password');
 }

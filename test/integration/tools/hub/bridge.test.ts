@@ -10,7 +10,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { loadSwarm, loadZones } from '../../../../firmware/config/index.ts';
 import { monotonicClock } from '../../../../firmware/platform/clock.ts';
 import { clockTimer } from '../../../../firmware/platform/timer.ts';
-import { etcOf } from '../../../../tools/flash/run/member-etc.ts';
+import { etcOf } from '../../../../tools/flash/run/load.ts';
 import { startBridge } from '../../../../tools/hub/bridge/relay.ts';
 import { brokerFiles } from '../../../../tools/hub/broker-files.ts';
 import { NewSecrets } from '../../../../tools/hub/secrets.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { loadZones } from '../../../../firmware/config/index.ts';
 import type { FlashOptions } from '../../../../tools/flash/context.ts';
-import { etcOf } from '../../../../tools/flash/run/member-etc.ts';
+import { etcOf } from '../../../../tools/flash/run/load.ts';
 import { brokerFiles } from '../../../../tools/hub/broker-files.ts';
 import { NewSecrets } from '../../../../tools/hub/secrets.ts';
 import { roost, run } from '../../../bin/run-roost.ts';

@@ -5,7 +5,7 @@ import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { expect, test } from 'vitest';
-import { warnOfDevices } from '../../../../tools/flash/board/board-survey.ts';
+import { deviceWarnings } from '../../../../tools/flash/board/board-survey.ts';
 import { parseVerdict } from '../../../../tools/flash/board/guard.ts';
 import { errorSummary, shellCommand } from '../../../../tools/shell/board-shell.ts';
 import { parseFailedLog } from '../../../../tools/shell/journal.ts';
@@ -99,25 +99,21 @@ test("a release's archive has only the named files, and their bytes are counted"
 });
 
 test('missing or inaccessible ports and pins are reported with a fix', async () => {
-  const said: string[] = [];
   const manualCommand = (command: string) => `ssh pi@r3 ${command}`;
   const shell = { ...folderShell(scratch), shown: 'pi@r3', manualCommand };
-  const warn = (line: string) => said.push(line);
-  await warnOfDevices({ shell, warn }, ['/dev/null', '/dev/ttyNone 7'], ['dialout']);
+  let said = await deviceWarnings(shell, ['/dev/null', '/dev/ttyNone 7'], ['dialout']);
   expect(said).toMatchInlineSnapshot(`
     [
       "/dev/ttyNone 7 not found on pi@r3; plug it in, or correct the port in the swarm file",
     ]
   `);
-  said.length = 0;
-  await warnOfDevices({ shell, warn }, ['/dev/gpiochipNone'], []);
+  said = await deviceWarnings(shell, ['/dev/gpiochipNone'], []);
   expect(said[0]).toMatchInlineSnapshot(
     `"pi@r3 has no gpio group, so the service may not be able to open /dev/gpiochipNone; run ssh pi@r3 sudo groupadd --system gpio, and assign the device to the group with a udev rule"`,
   );
   expect(said[1]).toMatchInlineSnapshot(
     `"/dev/gpiochipNone not found on pi@r3; the swarm file expects the GPIO pins of a Raspberry Pi"`,
   );
-  said.length = 0;
-  await warnOfDevices({ shell, warn }, [], []);
+  said = await deviceWarnings(shell, [], []);
   expect(said).toEqual([]);
 });

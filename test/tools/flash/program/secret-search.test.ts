@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
-import { CONTENTS, WHOLE_TEXTS } from '../../../../tools/flash/program/secret-rules.ts';
 import {
+  CONTENTS,
   type Rule,
   search,
   shortText,
+  WHOLE_TEXTS,
   WINDOW_BYTES,
 } from '../../../../tools/flash/program/secret-search.ts';
 

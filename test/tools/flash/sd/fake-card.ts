@@ -4,7 +4,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { sha256 } from '../../../../firmware/update/release.ts';
 import type { CardRequest } from '../../../../tools/flash/sd/card-request.ts';
-import { wifiOf } from '../../../../tools/flash/sd/wifi.ts';
+import { wifiOf } from '../../../../tools/flash/sd/settings.ts';
 
 export type CardKind = 'trixie' | 'bookworm' | 'bullseye' | 'bookworm-32';
 

@@ -1,8 +1,13 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { checkHost, checkUser, readSshKeys } from '../../../../tools/flash/sd/settings.ts';
-import { countryOf, wifiOf } from '../../../../tools/flash/sd/wifi.ts';
+import {
+  checkHost,
+  checkUser,
+  countryOf,
+  readSshKeys,
+  wifiOf,
+} from '../../../../tools/flash/sd/settings.ts';
 import { normalize, thrownBy } from '../../../support/messages.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 import { SSH_KEY } from './fake-card.ts';

@@ -13,7 +13,7 @@ import { etcFilesOf } from '../../../../tools/flash/etc/etc-files.ts';
 import { readCard } from '../../../../tools/flash/sd/card.ts';
 import { planCard } from '../../../../tools/flash/sd/plan.ts';
 import { systemScript } from '../../../../tools/flash/sd/system-setup.ts';
-import { type SystemNeeds, warnOfSystem } from '../../../../tools/shell/system-needs.ts';
+import { type SystemNeeds, systemWarnings } from '../../../../tools/shell/system-needs.ts';
 import { folderShell } from '../../../support/board-shell.ts';
 import { writeTree } from '../../../support/file-tree.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
@@ -116,9 +116,7 @@ async function warnings(needs: SystemNeeds, files: Record<string, string>): Prom
   });
   symlinkSync('ttyS0', join(root, 'dev/serial0'));
   const shell = { ...folderShell(root), shown: 'r1' };
-  const said: string[] = [];
-  await warnOfSystem({ shell, warn: (line) => said.push(line) }, needs);
-  return said;
+  return systemWarnings(shell, needs);
 }
 
 test('over SSH, flash names only what the member needs and the Pi lacks', async () => {

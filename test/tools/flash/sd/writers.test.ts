@@ -11,7 +11,7 @@ import { readCard } from '../../../../tools/flash/sd/card.ts';
 import { networkConfig, userData } from '../../../../tools/flash/sd/cloud-init.ts';
 import { firstRunScript, keyfileText } from '../../../../tools/flash/sd/first-run.ts';
 import { type CardPlan, planCard } from '../../../../tools/flash/sd/plan.ts';
-import { wifiOf } from '../../../../tools/flash/sd/wifi.ts';
+import { wifiOf } from '../../../../tools/flash/sd/settings.ts';
 import { normalize, thrownBy } from '../../../support/messages.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 import { type CardKind, CMDLINES, fakeCard, fakeRequest, SECRET, SSH_KEY } from './fake-card.ts';

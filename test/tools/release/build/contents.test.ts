@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { contentGroups } from '../../../../tools/release/build/contents.ts';
+import { contentGroups } from '../../../../tools/build/action.ts';
 
 test('each file of a release counts in the first group that matches it', () => {
   const paths = [

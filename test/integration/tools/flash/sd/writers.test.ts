@@ -8,7 +8,7 @@ import { describe, expect, test } from 'vitest';
 import { networkConfig, userData } from '../../../../../tools/flash/sd/cloud-init.ts';
 import { firstBootScript } from '../../../../../tools/flash/sd/first-boot.ts';
 import { firstRunScript } from '../../../../../tools/flash/sd/first-run.ts';
-import { wifiOf } from '../../../../../tools/flash/sd/wifi.ts';
+import { wifiOf } from '../../../../../tools/flash/sd/settings.ts';
 import { scratchFolder } from '../../../../support/scratch.ts';
 import { fakeRequest, SSH_KEY } from '../../../../tools/flash/sd/fake-card.ts';
 import { NASTY, ssids } from '../../../../tools/flash/sd/names.ts';
