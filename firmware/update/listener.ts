@@ -11,17 +11,15 @@ import type { TopicOwner } from '../telemetry/topics.ts';
 import type { BoardSettings, UpdateBoard } from './board-info.ts';
 import { commandChecksum, installedProgramId } from './board-program.ts';
 import type { SettingsUpdate } from './live-settings.ts';
-import type { UpdateReceiver } from './receiver.ts';
+import type { UpdateReceiver, UpdateReceiverOptions } from './receiver.ts';
 import { archOf } from './release.ts';
 import { MEMBER_SUBSCRIBES, updateTopic } from './topics.ts';
 
-interface UpdateListenerOptions extends TopicOwner {
-  /** The running version of Roost. */
-  readonly version: string;
+interface UpdateListenerOptions
+  extends TopicOwner,
+    Pick<UpdateReceiverOptions, 'version' | 'publicKey' | 'log' | 'wallMs'> {
   /** The folder for durable state. */
   readonly state: string;
-  /** The trusted release key, as written in the swarm file. */
-  readonly publicKey: string;
   /** The member's board in the swarm file. */
   readonly board: BoardConfig | undefined;
   readonly settings?: {
@@ -30,8 +28,6 @@ interface UpdateListenerOptions extends TopicOwner {
     accept(update: SettingsUpdate): Promise<string | null>;
     onChange(listener: () => void): void;
   };
-  readonly log: { info(message: string): void; warn(message: string): void };
-  readonly wallMs: () => number;
   readonly env?: NodeJS.ProcessEnv;
 }
 

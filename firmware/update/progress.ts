@@ -1,6 +1,8 @@
 /** The retained `progress` message: how far a member's update is, and finally its outcome. */
 
+import { parseJson } from '../../src/common/json.ts';
 import { plainLine } from '../../src/common/plain-text.ts';
+import { fields, oneOf, orNull, such, TEXT } from '../../src/common/shape.ts';
 
 export const PHASES = [
   /** Files are being transferred. */
@@ -37,32 +39,25 @@ export interface Progress {
 const MAX_PROGRESS_BYTES = 8192;
 const MAX_MESSAGE = 2000;
 
+const NUMBER = such<number>('not a number', Number.isFinite);
+const PROGRESS = fields<Progress>({
+  v: oneOf(1),
+  order: orNull(TEXT),
+  release: orNull(TEXT),
+  phase: oneOf(...PHASES),
+  bytes: NUMBER,
+  totalBytes: NUMBER,
+  message: orNull(TEXT.map(plainLine)),
+  t: NUMBER,
+});
+
 /** Returns null for a malformed payload. */
 export function readProgress(payload: Uint8Array): Progress | null {
   if (payload.length > MAX_PROGRESS_BYTES) return null;
-  try {
-    const value = JSON.parse(Buffer.from(payload).toString('utf8')) as Progress;
-    const { v, order, release, phase, bytes, totalBytes, message, t } = value;
-    const isValid =
-      v === 1 &&
-      isTextOrNull(order) &&
-      isTextOrNull(release) &&
-      PHASES.includes(phase) &&
-      [bytes, totalBytes, t].every((number) => Number.isFinite(number)) &&
-      isTextOrNull(message);
-    if (!isValid) return null;
-    const said = message === null ? null : plainLine(message);
-    return { v, order, release, phase, bytes, totalBytes, message: said, t };
-  } catch {
-    return null;
-  }
+  return PROGRESS.read(parseJson(Buffer.from(payload).toString())) ?? null;
 }
 
 export function progressText(progress: Progress): string {
   const message = progress.message?.slice(0, MAX_MESSAGE) ?? null;
   return JSON.stringify({ ...progress, message });
-}
-
-function isTextOrNull(value: unknown): boolean {
-  return value === null || typeof value === 'string';
 }

@@ -29,7 +29,7 @@ import { publicKeyOf } from './signature.ts';
 import { listedFiles } from './sums.ts';
 import type { UpdateFolder } from './update-folder.ts';
 
-interface UpdateReceiverOptions {
+export interface UpdateReceiverOptions {
   readonly swarm: string;
   readonly id: string;
   /** The running version of Roost. */
@@ -170,27 +170,26 @@ export class UpdateReceiver {
   }
 
   private async handleSettings(payload: Uint8Array): Promise<void> {
-    const { settings, log, publish } = this.options;
     const update = readSettingsUpdate(payload, this.key);
-    const message = typeof update === 'string' ? update : await settings!.accept(update.value);
-    if (message !== null) log.warn(`update: rejected: ${message}`);
-    const phase = message === null ? 'good' : 'refused';
-    const progress = this.progress({ order: orderIdOf(payload), release: null, phase, message });
-    publish('progress', progressText(progress), false);
+    const refusal =
+      typeof update === 'string' ? update : await this.options.settings!.accept(update.value);
+    this.answer(payload, null, refusal);
+  }
+
+  /** Not retained, so that it does not replace the progress of a running update. */
+  private answer(payload: Uint8Array, release: string | null, refusal: string | null): void {
+    if (refusal !== null) this.options.log.warn(`update: rejected: ${refusal}`);
+    const phase = refusal === null ? 'good' : 'refused';
+    const progress = this.progress({ order: orderIdOf(payload), release, phase, message: refusal });
+    this.options.publish('progress', progressText(progress), false);
   }
 
   private async handleOrder(payload: Uint8Array): Promise<void> {
     const { swarm, id, version, board, folder, settings, log } = this.options;
     if (settings && carriesSettings(payload)) return this.handleSettings(payload);
     const order = readOrder(payload, this.key);
-    const refuse = (message: string): void => {
-      log.warn(`update: rejected: ${message}`);
-      // Not retained, so that it does not replace the progress of a running update.
-      const release = typeof order === 'string' ? null : order.value.release;
-      const named = { order: orderIdOf(payload), release, phase: 'refused' as const, message };
-      this.options.publish('progress', progressText(this.progress(named)), false);
-    };
-    if (typeof order === 'string') return refuse(order);
+    if (typeof order === 'string') return this.answer(payload, null, order);
+    const refuse = (message: string): void => this.answer(payload, order.value.release, message);
     if (order.id === this.order?.id || order.id === this.lastProgress?.order)
       return this.publishProgress(true);
     if (!board.isBoard) {
@@ -368,10 +367,9 @@ export class UpdateReceiver {
   /** Publishes the progress: immediately if `atOnce`, otherwise at most once per second. */
   private publishProgress(atOnce = false, message: string | null = null): void {
     if (this.order === null) {
-      if (this.lastProgress !== null)
-        this.options.publish('progress', progressText(this.lastProgress), true);
-      return;
-    }
+  this.onUp();
+  return;
+}
     const nowMs = performance.now();
     if (!atOnce && nowMs - this.lastProgressMs < PROGRESS_EVERY_MS) return;
     const { id, value } = this.order;
@@ -381,7 +379,8 @@ export class UpdateReceiver {
       phase: this.phase,
       message,
     });
-    if (!atOnce && isSame(progress, this.lastProgress)) return;
+    const last = this.lastProgress;
+    if (!atOnce && last?.phase === progress.phase && last.bytes === progress.bytes) return;
     this.lastProgress = progress;
     this.lastProgressMs = nowMs;
     this.options.publish('progress', progressText(progress), true);
@@ -397,10 +396,6 @@ export class UpdateReceiver {
 function listSizes(order: Order): Map<string, number> {
   const lists = order.program === undefined ? [order] : [order, order.program];
   return new Map(lists.map(({ sums, sumsBytes }) => [sums, sumsBytes]));
-}
-
-function isSame(one: Progress, other: Progress | null): boolean {
-  return other !== null && one.phase === other.phase && one.bytes === other.bytes;
 }
 
 function describeError(error: Error): string {

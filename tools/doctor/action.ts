@@ -14,15 +14,15 @@ import {
 } from '../../firmware/config/index.ts';
 import { ConfigError } from '../../firmware/index.ts';
 import { EXIT, ExitError } from '../cli/errors.ts';
-import { say, withInvokedCommand } from '../cli/say.ts';
+import { printJson, say, withInvokedCommand } from '../cli/say.ts';
 import { installation, installedMember, runningMember } from './board/installed.ts';
+import { portsRow } from './board/pins.ts';
 import { boardRows, hardwareNeeds, queryProgram } from './board/rows.ts';
 import { checkKeys } from './checked-swarm.ts';
 import { hubAlarmRow, hubOutageRow } from './hub-rows.ts';
-import { type LinkTest, linkRows, NO_MEMBERS } from './links.ts';
+import { linkRows, NO_MEMBERS } from './links.ts';
 import { architectureRow, clockRow, nodeRow, readClocks, thisMachine } from './machine.ts';
 import { mandateRows } from './mandate.ts';
-import { portsRow } from './ports.ts';
 import { longestListeningMs } from './radio-echo.ts';
 import { failed, ok, type Row, rowsText, warn } from './row.ts';
 import { nearestExisting, stateRow } from './storage.ts';
@@ -76,22 +76,16 @@ export async function diagnose(options: Options): Promise<Diagnosis> {
   const file = swarmFileOf(options);
   const here = file === installed.swarmFile ? installedMember(installed.root) : null;
   const id = (as && file ? resolveMemberId(file, as, set) : as) ?? here?.id ?? null;
-  const onSwarm: SwarmRows =
-    file === null
-      ? { settings: null, config: [noFile()], links: [] }
-      : await swarmRows(file, set, id);
+  const onSwarm = file === null ? NO_FILE : await swarmRows(file, set, id);
   const onMachine = machineRows(onSwarm.settings, id);
   const rows = [...onMachine, ...onSwarm.config, ...onSwarm.links];
   return { rows, onMachine, onSwarm, state: onSwarm.settings?.state ?? installed.state };
 }
 
 export function printRows(rows: readonly Row[], { json }: Options): void {
-  process.stdout.write(json ? rowsJson(rows) : withInvokedCommand(rowsText(rows, process.stdout)));
-}
-
-function rowsJson(rows: readonly Row[]): string {
   const isHealthy = rows.every(({ status }) => status !== 'fail');
-  return `${JSON.stringify({ schemaVersion: 1, ok: isHealthy, rows }, null, 2)}\n`;
+  if (json) printJson({ schemaVersion: 1, ok: isHealthy, rows }, 2);
+  else process.stdout.write(withInvokedCommand(rowsText(rows, process.stdout)));
 }
 
 /** The given swarm file, the one in the working folder, or else the one installed on this board. */
@@ -116,11 +110,6 @@ function machineRows(config: SwarmConfig | null, id: string | null): Row[] {
   return [nodeRow(machine), architectureRow(machine), clockRow(readClocks()), ...board, portsRow()];
 }
 
-function noFile(): Row {
-  const hint = 'specify a swarm file with -c, or create one with: roost init';
-  return warn('swarm', `${DEFAULT_FILE} not found, so only this machine was checked`, hint);
-}
-
 interface SwarmRows {
   /** Null if the swarm file is invalid. */
   readonly settings: SwarmConfig | null;
@@ -129,6 +118,18 @@ interface SwarmRows {
   /** A member would run although one of `links` has failed. */
   readonly isDegraded?: boolean;
 }
+
+const NO_FILE: SwarmRows = {
+  settings: null,
+  config: [
+    warn(
+      'swarm',
+      `${DEFAULT_FILE} not found, so only this machine was checked`,
+      'specify a swarm file with -c, or create one with: roost init',
+    ),
+  ],
+  links: [],
+};
 
 async function swarmRows(
   file: string,
@@ -148,9 +149,12 @@ async function swarmRows(
   const swarm = ok('swarm', `${shownPath(config.file)} is valid`);
   const rows = [swarm, ...keyRows(config), stateRow(config.state, slotMs)];
   try {
-    const test = { as, service: runningMember(installed.root) };
-    announceListening(config, test);
-    const { rows: links, isDegraded } = await linkRows(config, test);
+    const service = runningMember(installed.root);
+    if (process.stderr.isTTY && serialLink(config.links) && as !== null && service === null)
+      say(
+        `listening for radio traffic for up to ${Math.ceil(longestListeningMs(config) / 1000)} s`,
+      );
+    const { rows: links, isDegraded } = await linkRows(config, { as, service });
     const ofHub = [await hubOutageRow(config, links), hubAlarmRow(config)].flatMap(
       (row) => row ?? [],
     );
@@ -159,12 +163,6 @@ async function swarmRows(
   } catch (error) {
     return { settings: config, config: [...rows, ...problemRows('broker', error)], links: [] };
   }
-}
-
-function announceListening(config: SwarmConfig, { as, service }: LinkTest): void {
-  if (!process.stderr.isTTY || !serialLink(config.links) || as === null || service !== null) return;
-  const seconds = Math.ceil(longestListeningMs(config) / 1000);
-  say(`listening for radio traffic for up to ${seconds} s`);
 }
 
 function keyRows(config: SwarmConfig): Row[] {

@@ -60,9 +60,10 @@ export async function testFeatures(
     shown: shownUrl(url),
     newTopic: () => newProbeTopic(swarm, id),
   };
-  const tests = uses.telemetry
-    ? [retainedAndWills(broker), vda5050(broker, config), homeAssistant(broker, config)]
+  const tests: Promise<Finding | Finding[]>[] = uses.telemetry
+    ? [retainedAndWills(broker), vda5050(broker, config)]
     : [];
+  if (uses.telemetry && config.telemetry?.homeAssistant) tests.push(mqtt5Finding(broker.target));
   const findings = (await Promise.all([...tests, messageSize(broker, config, uses)])).flat();
   return {
     passed: findings.filter((finding) => typeof finding === 'string'),
@@ -109,10 +110,6 @@ async function retainedAndWills({ target, shown, newTopic }: Broker): Promise<Fi
     );
   else if (will !== null) findings.push('last wills');
   return findings;
-}
-
-async function homeAssistant({ target }: Broker, { telemetry }: SwarmConfig): Promise<Finding[]> {
-  return telemetry?.homeAssistant ? [await mqtt5Finding(target)] : [];
 }
 
 export async function mqtt5Finding(target: ProbeTarget): Promise<Finding> {

@@ -22,7 +22,12 @@ const REPEAT_MS = 50;
 /** By then a broker has closed a connection that a second one replaces. */
 const SECOND_MS = 100;
 
-type Trips = { readonly medianMs: number } | { readonly problem: string; readonly fix: string };
+interface Failure {
+  readonly problem: string;
+  readonly fix: string;
+}
+
+type Trips = { readonly medianMs: number } | Failure;
 
 /** The identity with which to log in: a member, the monitor, or a shared or anonymous user. */
 export interface BrokerLogin {
@@ -42,8 +47,7 @@ export async function brokerRow(
   const address = parseBrokerUrl(url);
   if (typeof address === 'string') return failed(use, address, 'fix the URL in the swarm file');
   const ca = readAuthority(isSecure(address) ? login.credentials.caFile : null);
-  if (typeof ca === 'string') return failed(use, ...splitMessage(ca));
-  const trips = await measure(address, login, ca);
+  const trips = typeof ca === 'string' ? failureOf(ca) : await measure(address, login, ca);
   if ('problem' in trips) return failed(use, trips.problem, trips.fix);
   const as = login.id === null ? '' : ` (as ${login.id})`;
   const detail = `${address.shown}${as}: round trip ${trips.medianMs.toFixed(1)} ms`;
@@ -101,12 +105,6 @@ export async function brokersApart(urls: readonly string[], login: BrokerLogin):
   return [...apart];
 }
 
-/** The error and the fix to report if the test times out at this stage. */
-interface Stage {
-  readonly problem: string;
-  readonly fix: string;
-}
-
 /** Connects, subscribes to a private topic, and sends itself a few messages. */
 async function measure(
   address: BrokerAddress,
@@ -126,7 +124,8 @@ async function measure(
   );
   const topic = newProbeTopic(login.swarm, login.id);
   let timer: NodeJS.Timeout | undefined;
-  let stage: Stage = {
+  // What to report if the test times out at this stage.
+  let stage: Failure = {
     problem: 'did not respond',
     fix: 'check the network connection, and that this address is an MQTT broker',
   };
@@ -136,7 +135,7 @@ async function measure(
       resolve({ problem, fix: stage.fix });
     }, TIMEOUT_MS);
   });
-  const noteStage = (next: Stage) => {
+  const noteStage = (next: Failure) => {
     stage = next;
     timer?.refresh();
   };
@@ -145,7 +144,11 @@ async function measure(
   clearTimeout(timer);
   if ('medianMs' in trips && (credentials.user ?? address.userName) !== null) {
     const second = open({ ...options, clientId: `${options.clientId}-2` }, { ...credentials, ca });
-    if (await endsFirst(connection, second)) trips = sameIds(address);
+    if (await endsFirst(connection, second))
+      trips = {
+        problem: `${address.shown} allows only one connection per user, but each member needs at least two`,
+        fix: 'remove use_username_as_clientid from mosquitto.conf, so that the broker uses the client IDs it is given',
+      };
     second.reset();
   }
   connection.client.end();
@@ -167,15 +170,8 @@ function endsFirst(first: ClientConnection, second: ClientConnection): Promise<b
   });
 }
 
-function sameIds({ shown }: BrokerAddress): Trips {
-  return {
-    problem: `${shown} allows only one connection per user, but each member needs at least two`,
-    fix: 'remove use_username_as_clientid from mosquitto.conf, so that the broker uses the client IDs it is given',
-  };
-}
-
 /** Mosquitto silently drops messages that a user may not publish or read. */
-export function undeliveredStage(topic: string): Stage {
+export function undeliveredStage(topic: string): Failure {
   return {
     problem: 'accepted a test message, but did not deliver it',
     fix: `allow this user to publish and subscribe under roost/ (the test topic was ${topic})`,
@@ -185,10 +181,11 @@ export function undeliveredStage(topic: string): Stage {
 function converse(
   { client }: ClientConnection,
   { address, topic, caFile }: { address: BrokerAddress; topic: string; caFile: string | null },
-  noteStage: (stage: Stage) => void,
+  noteStage: (stage: Failure) => void,
 ): Promise<Trips> {
   return new Promise((resolve) => {
-    const give = (error: unknown) => resolve(failureOf(address, error, caFile));
+    const give = (error: unknown) =>
+      resolve(failureOf(describeBrokerError(address, error, caFile)));
     client.on('error', give);
     client.on('close', () => give(undefined));
     client.stream.on('error', give);
@@ -228,14 +225,9 @@ function tripsOf(
   send();
 }
 
-function failureOf(address: BrokerAddress, error: unknown, caFile: string | null): Trips {
-  const [problem, hint] = splitMessage(describeBrokerError(address, error, caFile));
-  return { problem, fix: hint };
-}
-
 /** Splits a message at its first semicolon into the error and the fix. */
-function splitMessage(text: string): [trouble: string, fix: string] {
-  const [problem, ...hint] = text.split('; ');
-  const fallback = "check the broker's log and the address";
-  return [problem!, hint.length === 0 ? fallback : hint.join('; ')];
+function failureOf(message: string): Failure {
+  const [problem, ...hint] = message.split('; ');
+  const fix = hint.length === 0 ? "check the broker's log and the address" : hint.join('; ');
+  return { problem: problem!, fix };
 }

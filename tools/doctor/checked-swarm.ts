@@ -18,7 +18,6 @@ import { commandFor } from '../../firmware/index.ts';
 import { type KeyScope, loadKeyFile, memberMismatch } from '../../firmware/member/index.ts';
 import { brokerCredentials } from '../../firmware/mqtt/index.ts';
 import { radioBrokerUrl, radioWarnings } from '../../firmware/radio/index.ts';
-import type { PadBoard, RobotBoard } from '../../hardware/board/board.ts';
 import {
   hasController,
   isCorridor,
@@ -124,44 +123,35 @@ function pairWarnings({ roster }: SwarmConfig): string[] {
 /** Warnings about boards that are valid but risky, for `roost check`. */
 export function boardWarnings(config: SwarmConfig): string[] {
   const { boards } = config;
-  const real = [...boards].flatMap(([id, one]) =>
-    isWired(one) ? [{ id, config: one, board: one.board }] : [],
+  const real = [...boards].flatMap(([id, one]) => (isWired(one) ? { id, ...one } : []));
+  const arduinos = real.filter((one) => one.kind === 'firmata');
+  const ports = Map.groupBy(arduinos, ({ port }) => port);
+  // Not an error: all members read the same file, and most run on separate computers.
+  const sharedPorts = [...ports].filter(([, members]) => members.length > 1);
+  const warnings = sharedPorts.map(
+    ([port, members]) =>
+      `${namesOf(members)} use the same port ${port}, which works only if they run on separate computers; on one computer, ` +
+      'give each a different port, using %id in the path or a name from /dev/serial/by-id',
   );
-  const ports = Map.groupBy(
-    real.flatMap(({ id, config }) => (config.kind === 'firmata' ? [{ id, ...config }] : [])),
-    ({ port }) => port,
-  );
-  return [
-    ...[...ports].flatMap(([port, members]) =>
-      members.length > 1 ? [samePort(port, namesOf(members))] : [],
-    ),
+  warnings.push(
     ...new Set([...boards.values()].flatMap((board) => bodyOf(board).localWarnings?.(board) ?? [])),
     ...hazards(config),
-    ...about(real, hasNoStop, runsOn),
-    ...about(real, hasBlindRelay, weldedUnseen),
-  ];
-}
-
-interface Member {
-  readonly id: string;
-  readonly board: RobotBoard | PadBoard;
-}
-
-function about(
-  members: readonly Member[],
-  is: (member: Member) => boolean,
-  format: (names: string) => string,
-): string[] {
-  const found = members.filter(is);
-  return found.length === 0 ? [] : [format(namesOf(found))];
-}
-
-/** Not an error: all members read the same file, and most run on separate computers. */
-function samePort(port: string, names: string): string {
-  return (
-    `${names} use the same port ${port}, which works only if they run on separate computers; on one computer, ` +
-    'give each a different port, using %id in the path or a name from /dev/serial/by-id'
   );
+  const unstoppable = real.filter(({ board }) => 'drive' in board && board.deadMan.kind === 'none');
+  if (unstoppable.length > 0)
+    warnings.push(
+      `the motors of ${namesOf(unstoppable)} will keep running if the process crashes or freezes; install Roost's firmware on the ` +
+        'Arduino, and set deadMan: firmware in the board file',
+    );
+  const blind = real.filter(
+    ({ board }) => 'relay' in board && board.relay.feedback === null && board.current === null,
+  );
+  if (blind.length > 0)
+    warnings.push(
+      `a welded relay on ${namesOf(blind)} cannot be detected; wire the relay's second ` +
+        'contact to a pin and set relay.feedback, or add a current sensor',
+    );
+  return warnings;
 }
 
 function hazards(config: SwarmConfig): string[] {
@@ -171,28 +161,6 @@ function hazards(config: SwarmConfig): string[] {
   });
   return [...Map.groupBy(found, ({ text }) => text)].map(
     ([text, robots]) => `${namesOf(robots)} will not start, because ${text}`,
-  );
-}
-
-function hasNoStop({ board }: Member): boolean {
-  return 'drive' in board && board.deadMan.kind === 'none';
-}
-
-function runsOn(names: string): string {
-  return (
-    `the motors of ${names} will keep running if the process crashes or freezes; install Roost's firmware on the ` +
-    'Arduino, and set deadMan: firmware in the board file'
-  );
-}
-
-function hasBlindRelay({ board }: Member): boolean {
-  return 'relay' in board && board.relay.feedback === null && board.current === null;
-}
-
-function weldedUnseen(names: string): string {
-  return (
-    `a welded relay on ${names} cannot be detected; wire the relay's second ` +
-    'contact to a pin and set relay.feedback, or add a current sensor'
   );
 }
 

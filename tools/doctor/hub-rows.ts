@@ -1,15 +1,15 @@
 /** What `doctor` and `check` say about the hub: whether it is on, and who would report its failure. */
 
-import type { BrokerAddress } from '../../firmware/mqtt/index.ts';
-import { unlessInvalid } from '../swarm-file/attempt.ts';
 import { connect } from 'node:net';
 import type { SwarmConfig } from '../../firmware/config/index.ts';
 import { swarmCommand } from '../../firmware/index.ts';
+import type { BrokerAddress } from '../../firmware/mqtt/index.ts';
 import { TCP_OPTIONS } from '../../firmware/mqtt/index.ts';
 import { isLoopbackHost } from '../../firmware/radio/index.ts';
 import { hubOutageEffect, onlyBrokerEffect } from '../../monitor/host/hub-role.ts';
 import { openTargets } from '../../monitor/host/notify-targets.ts';
 import { mainBroker, usesHub } from '../broker/hub-settings.ts';
+import { unlessInvalid } from '../swarm-file/attempt.ts';
 import { installation, installedMember } from './board/installed.ts';
 import { ok, type Row, warn } from './row.ts';
 
@@ -23,8 +23,8 @@ export function hubAlarmRow(config: SwarmConfig): Row | null {
   const check = 'hub alarm';
   const test = swarmCommand('monitor', '--notify-test');
   const targets = unlessInvalid(() => openTargets([config], []));
-if (targets === null)
-  return warn(check, 'not checked, because a URL in notify cannot be read', `run: ${test}`);
+  if (targets === null)
+    return warn(check, 'not checked, because a URL in notify cannot be read', `run: ${test}`);
   const isOnHub = (host: string): boolean =>
     isLoopbackHost(host) || (usesHub(config) && host === mainBroker(config)!.host);
   const target = targets.find(({ pingedBy, ntfy, host }) => (pingedBy || ntfy) && !isOnHub(host!));

@@ -33,7 +33,7 @@ const SEE_LOG = "check the member's log for the cause: journalctl -u roost-robot
 const UNBLOCK_UDP =
   "allow the port of radio.udp in each board's firewall, and turn off client isolation in the access point";
 
-export interface LinkTest {
+interface LinkTest {
   /** The member or broker user whose credentials and ports are tested. */
   readonly as: string | null;
   /** The member that runs as this board's service. */

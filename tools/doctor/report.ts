@@ -1,6 +1,5 @@
 /** `roost doctor --report FILE`: writes an archive for a bug report, about this machine or a board. */
 
-import { unlessInvalid } from '../swarm-file/attempt.ts';
 import { accessSync, constants, existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import * as z from 'zod';
@@ -8,10 +7,12 @@ import { loadSwarm, resolveMemberId, sshAddressOf } from '../../firmware/config/
 import { EXIT, ExitError, usageError } from '../cli/errors.ts';
 import { say } from '../cli/say.ts';
 import { openShell } from '../shell/open-shell.ts';
+import { unlessInvalid } from '../swarm-file/attempt.ts';
 import { diagnose, type Options, printRows, swarmFileOf } from './action.ts';
 import { installation } from './board/installed.ts';
+import type { ReportSource } from './report/machine.ts';
 import { type RunScript, runLocally, runOn } from './report/machine.ts';
-import { collectReport, type Report, type ReportSource } from './report/report.ts';
+import { collectReport, type Report } from './report/report.ts';
 import { failed, type Row } from './row.ts';
 
 interface ReportOptions extends Options {
@@ -44,11 +45,11 @@ function defaultAddress(options: ReportOptions): string | undefined {
   const file = swarmFileOf(options);
   if (!as || here || file === null || existsSync(installation().swarmFile)) return undefined;
   // The local report describes an invalid file.
-const address = unlessInvalid(() => {
-  const id = resolveMemberId(file, as, set);
-  return sshAddressOf(loadSwarm(file, { set, member: id }), id);
-});
-return address ?? undefined;
+  const address = unlessInvalid(() => {
+    const id = resolveMemberId(file, as, set);
+    return sshAddressOf(loadSwarm(file, { set, member: id }), id);
+  });
+  return address ?? undefined;
 }
 
 async function reportHere(options: Options): Promise<Report> {

@@ -92,9 +92,29 @@ export async function udpRow(config: SwarmConfig, test: UdpTest): Promise<Row> {
   }
   const remote = members.filter((member) => !local.includes(member));
   const probes = await Promise.all(remote.map(probe));
-  const withResult = (result: Probe) => remote.filter((_, index) => probes[index] === result);
-  const findings = [...portFindings(free, running), ...peerFindings(withResult, test)];
-  const senders = [...running, ...withResult('quiet')].filter((member) => member !== self);
+  const byResult = Object.groupBy(remote, (_, index) => probes[index]!);
+  const { unresolved, 'no-route': unrouted, closed, quiet } = byResult;
+  const findings: Finding[] = [];
+  if (free.length > 0) findings.push({ text: `the port is free for ${listed(free)}` });
+  if (running.length > 0) findings.push({ text: `running and listening: ${listed(running)}` });
+  if (unresolved)
+    findings.push({
+      text: `cannot resolve ${listed(unresolved, 'host')}`,
+      fix: 'turn those boards on, and check their hostnames (.local names require avahi-daemon)',
+    });
+  if (unrouted)
+    findings.push({
+      text: `no route to ${listed(unrouted)}`,
+      fix: "check this machine's network, and the addresses in radio.udp",
+    });
+  if (closed)
+    findings.push({
+      text: `the host is up, but the port is closed for ${listed(closed)}`,
+      fix: `${test.isBystander ? 'flash' : 'start'} ${listed(closed)}, or open the port in the firewall`,
+    });
+  if (quiet)
+    findings.push({ text: `address resolved and probe not rejected for ${listed(quiet)}` });
+  const senders = [...running, ...(quiet ?? [])].filter((member) => member !== self);
   if (self !== undefined && free.includes(self) && senders.length > 0)
     findings.push(await listen(config, self, loopbackOf(self), members.length));
   else if (remote.length > 0 || running.length > 0)
@@ -132,29 +152,24 @@ function isHeldBy(member: MemberProcess | null, port: number): boolean {
   }
 }
 
-function resolve(addresses: Map<string, UdpAddress>, lookUp: LookUpHosts): Promise<Member[]> {
+async function resolve(addresses: Map<string, UdpAddress>, lookUp: LookUpHosts): Promise<Member[]> {
   const hosts = [...addresses.values()].map(({ host }) => host);
-  const pending = new Set(hosts.filter((host) => literalIp(host) === null));
+  const names = new Set(hosts.filter((host) => literalIp(host) === null));
   const ips = new Map<string, string | undefined>();
-  const done = Promise.withResolvers<void>();
-  if (pending.size === 0) done.resolve();
-  else {
+  if (names.size > 0) {
+    const done = Promise.withResolvers<void>();
     const timeout = setTimeout(done.resolve, LOOKUP_MS);
-    const cancel = lookUp([...pending], (name, [ip]) => {
+    const cancel = lookUp([...names], (name, [ip]) => {
       ips.set(name, ip);
-      pending.delete(name);
-      if (pending.size === 0) done.resolve();
+      if (names.isSubsetOf(ips)) done.resolve();
     });
-    void done.promise.then(() => {
-      clearTimeout(timeout);
-      cancel();
-    });
+    await done.promise;
+    clearTimeout(timeout);
+    cancel();
   }
-  return done.promise.then(() =>
-    [...addresses].map(([id, { host, port }]) => {
-      return { id, host, port, ip: literalIp(host) ?? ips.get(host) ?? null };
-    }),
-  );
+  return [...addresses].map(([id, { host, port }]) => {
+    return { id, host, port, ip: literalIp(host) ?? ips.get(host) ?? null };
+  });
 }
 
 /** `quiet` means that the member listens, or that its host is off, or that a firewall drops. */
@@ -184,38 +199,6 @@ function listed(members: readonly Member[], key: 'id' | 'host' = 'id'): string {
   return names.length > 6
     ? `${names.slice(0, 4).join(', ')} and ${names.length - 4} more`
     : names.join(', ');
-}
-
-function portFindings(free: readonly Member[], running: readonly Member[]): Finding[] {
-  return [
-    ...(free.length === 0 ? [] : [{ text: `the port is free for ${listed(free)}` }]),
-    ...(running.length === 0 ? [] : [{ text: `running and listening: ${listed(running)}` }]),
-  ];
-}
-
-function peerFindings(
-  withResult: (result: Probe) => readonly Member[],
-  { isBystander }: UdpTest,
-): Finding[] {
-  const finding = (result: Probe, make: (members: readonly Member[]) => Finding): Finding[] =>
-    withResult(result).length === 0 ? [] : [make(withResult(result))];
-  return [
-    ...finding('unresolved', (members) => ({
-      text: `cannot resolve ${listed(members, 'host')}`,
-      fix: 'turn those boards on, and check their hostnames (.local names require avahi-daemon)',
-    })),
-    ...finding('no-route', (members) => ({
-      text: `no route to ${listed(members)}`,
-      fix: "check this machine's network, and the addresses in radio.udp",
-    })),
-    ...finding('closed', (members) => ({
-      text: `the host is up, but the port is closed for ${listed(members)}`,
-      fix: `${isBystander ? 'flash' : 'start'} ${listed(members)}, or open the port in the firewall`,
-    })),
-    ...finding('quiet', (members) => ({
-      text: `address resolved and probe not rejected for ${listed(members)}`,
-    })),
-  ];
 }
 
 /** Says why the doctor could not listen for the other members. */

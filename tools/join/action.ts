@@ -119,17 +119,15 @@ async function lineFor(loaded: SwarmConfig, id: string, options: JoinOptions): P
     );
   if (!revoked && options.readmit) throw usageError(`${id} has not been revoked; omit --readmit`);
   if (options.out !== undefined) refuseOverSecrets(options.out, administrator);
-  if (revoked) await readmit(administrator, id);
+  if (revoked) {
+    await withKeyFileLock(administrator, () =>
+      administrator.save(withReadmitted(administrator.file, id)),
+    );
+    say(
+      `the other members will accept ${id} after the next key rotation; start it, then run: ${swarmCommand('rotate')}`,
+    );
+  }
   return formatKeyFile(memberFile(administrator, member));
-}
-
-async function readmit(administrator: Administrator, id: string): Promise<void> {
-  await withKeyFileLock(administrator, () =>
-    administrator.save(withReadmitted(administrator.file, id)),
-  );
-  say(
-    `the other members will accept ${id} after the next key rotation; start it, then run: ${swarmCommand('rotate')}`,
-  );
 }
 
 /** Even --force must not overwrite the swarm key or the master key, which have no other copy. */
@@ -161,11 +159,8 @@ async function write(path: string, line: string, { force = false }: JoinOptions)
   const others = statSync(path).mode & 0o077;
   const warning =
     others === 0 ? '' : '; other users can read it on this file system, so delete it after use';
-  process.stderr.write(`roost: wrote ${shownPath(path)}${warning}\n${nextStep(path)}`);
-}
-
-function nextStep(path: string): string {
-  return `On the robot or pad, run this in the directory of its swarm file: roost join --accept ${quoted(basename(path))}\n`;
+  const next = `On the robot or pad, run this in the directory of its swarm file: roost join --accept ${quoted(basename(path))}`;
+  process.stderr.write(`roost: wrote ${shownPath(path)}${warning}\n${next}\n`);
 }
 
 async function writeSecret(path: string, text: string, force: boolean): Promise<void> {
@@ -238,7 +233,12 @@ async function accept(config: SwarmConfig, options: JoinOptions): Promise<void> 
   const bytes =
     from === '-' ? await firstLine() : readBytes(from, MAX_SECRET_BYTES, KEY_FILE).bytes;
   const text = secretText(bytes);
-  const file = parseMemberKey(text, where);
+  if (!text.startsWith('roost-key-'))
+    throw new ExitError(
+      `${where}: not a member key (expected text that starts with roost-key-1); create one with: roost join ID`,
+      EXIT.config,
+    );
+  const file = requireKeyFile(text, where);
   if (file.member === null)
     throw new ExitError(
       `${where}: this is the administrator's key file, not a member's; create a member key with: roost join ID`,
@@ -261,25 +261,14 @@ function refuseOverSwarmKey(path: string, configured: string): void {
   if (path !== keyPath(configured, ADMINISTRATOR_ID)) return;
   const master = masterPathBeside(path);
   const why = existsSync(master) ? ` (found the master key ${shownPath(master)})` : '';
-  if (why === '' && !isAdministrators(path)) return;
+  if (why === '') {
+    if (!existsSync(path)) return;
+    const file = parseKeyFile(secretText(readFileSync(path)));
+    if (typeof file === 'string' || file.member !== null) return;
+  }
   throw new ExitError(
     `${shownPath(path)}: refusing to overwrite the administrator's key file${why}; ` +
       'to run members on this machine too, set key: { file: ./%id.key }',
-    EXIT.config,
-  );
-}
-
-/** Whether the file is an administrator's key file. */
-function isAdministrators(path: string): boolean {
-  if (!existsSync(path)) return false;
-  const file = parseKeyFile(secretText(readFileSync(path)));
-  return typeof file !== 'string' && file.member === null;
-}
-
-function parseMemberKey(text: string, where: string): ReturnType<typeof requireKeyFile> {
-  if (text.startsWith('roost-key-')) return requireKeyFile(text, where);
-  throw new ExitError(
-    `${where}: not a member key (expected text that starts with roost-key-1); create one with: roost join ID`,
     EXIT.config,
   );
 }

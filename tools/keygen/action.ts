@@ -48,18 +48,9 @@ function swarmKey(path: string, master: boolean): void {
   );
 }
 
-/**
- * Writes a new key and prints the swarm file line with its public half. With `publicOnly`, prints
- * that line for the existing key.
- */
-function releaseKey(path: string, publicOnly: boolean): void {
-  if (publicOnly) {
-    process.stdout.write(`${swarmFileLine(publicKeyText(readReleaseKey(path)))}\n`);
-    return;
-  }
-  if (path === '-') {
-    throw usageError('a release key cannot be written to stdout; specify a file');
-  }
+/** Returns the text of the new key. */
+function writeReleaseKey(path: string): string {
+  if (path === '-') throw usageError('a release key cannot be written to stdout; specify a file');
   const text = newReleaseKeyText();
   writeNew(
     path,
@@ -70,9 +61,11 @@ function releaseKey(path: string, publicOnly: boolean): void {
     `roost: wrote a release key to ${path}; back it up, and never copy it to a robot or pad. ` +
       'Add this line to the swarm file of every member:\n',
   );
-  process.stdout.write(`${swarmFileLine(publicKeyText(createPrivateKey(text)))}\n`);
+  return text;
 }
 
-function swarmFileLine(publicKey: string): string {
-  return `update: { publicKey: "${publicKey}" }`;
+/** Prints the swarm file line with the public half of a new key, or with `isExisting`, of the existing one. */
+function releaseKey(path: string, isExisting: boolean): void {
+  const key = isExisting ? readReleaseKey(path) : createPrivateKey(writeReleaseKey(path));
+  process.stdout.write(`update: { publicKey: "${publicKeyText(key)}" }\n`);
 }

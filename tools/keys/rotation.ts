@@ -213,9 +213,7 @@ function every(
 }
 
 function reportProgress({ administrator, onProgress }: RotationOptions, rollOver: RollOver): void {
-  const { roster } = administrator;
-  const ids = (members: readonly MemberIndex[]) =>
-    members.map((member) => memberId(roster, member)).join(', ');
+  const ids = (members: readonly MemberIndex[]): string => idsOf(administrator.roster, members);
   const missing = rollOver.silent;
   if (rollOver.phase === 'handing-out')
     onProgress(
@@ -224,4 +222,8 @@ function reportProgress({ administrator, onProgress }: RotationOptions, rollOver
         : `key received by ${ids(rollOver.having) || 'no members'}; waiting for ${ids(missing)}`,
     );
   else onProgress(`switched to the new key: ${ids(rollOver.switched) || 'none yet'}`);
+}
+
+export function idsOf(roster: Roster, members: readonly MemberIndex[]): string {
+  return members.map((member) => memberId(roster, member)).join(', ');
 }

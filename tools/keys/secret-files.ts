@@ -1,6 +1,5 @@
 /** A folder's secrets: creates them, keeps them out of Git, and names those that a copy lacks. */
 
-import { unlessInvalid } from '../swarm-file/attempt.ts';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import {
@@ -16,6 +15,7 @@ import { RELEASE_KEY_FILE } from '../../firmware/update/index.ts';
 import { hasGeneratedCredentials, tokensPath, usesHub } from '../broker/hub-settings.ts';
 import { brokerUsers } from '../broker/mosquitto/users.ts';
 import { EXIT, ExitError } from '../cli/errors.ts';
+import { unlessInvalid } from '../swarm-file/attempt.ts';
 import { masterPathBeside } from './master.ts';
 
 /** If `error` is about one missing secret, returns an error that also names the others. */
@@ -25,7 +25,7 @@ export function withMissingSecrets(
 ): unknown {
   if (!(error instanceof ConfigError)) return error;
   const paths = new Set(unlessInvalid(() => secretsOf(loadZones(config, { set }))));
-const missing = [...paths].filter((one) => !existsSync(one)).map(shownPath);
+  const missing = [...paths].filter((one) => !existsSync(one)).map(shownPath);
   const others = missing.filter((path) => !error.problems.some(({ where }) => where === path));
   if (others.length === 0 || others.length === missing.length) return error;
   const problem = {
@@ -38,7 +38,6 @@ const missing = [...paths].filter((one) => !existsSync(one)).map(shownPath);
   };
   return new ConfigError(config, [...error.problems, problem]);
 }
-
 
 function secretsOf(zones: readonly SwarmConfig[]): string[] {
   const config = zones[0]!;

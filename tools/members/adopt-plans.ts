@@ -23,7 +23,11 @@ export interface MembersReview {
 }
 
 export function reviewMembers(plans: readonly MembersPlan[]): MembersReview {
-  return { lines: planLines(plans), removed: plans.flatMap((plan) => plan.removed) };
+  const warnings = new Set(
+    plans.flatMap((plan) => plan.warnings.map((text) => `warning: ${text}`)),
+  );
+  const steps = plans.flatMap((plan) => plan.steps.map((step) => `plan: ${step}`));
+  return { lines: [...warnings, ...steps], removed: plans.flatMap((plan) => plan.removed) };
 }
 
 /** Rejects with a UserError unless the owner confirms the removals. */
@@ -54,11 +58,4 @@ export function recordPlans(plans: readonly MembersPlan[], say: (line: string) =
       );
     }
   }
-}
-
-function planLines(plans: readonly MembersPlan[]): string[] {
-  return [
-    ...new Set(plans.flatMap(({ warnings }) => warnings.map((text) => `warning: ${text}`))),
-    ...plans.flatMap(({ steps }) => steps.map((step) => `plan: ${step}`)),
-  ];
 }

@@ -2,18 +2,13 @@
  * The changes that make the members of a running zone match its swarm file. They follow from the
  * file and the members' states, so an interrupted run is continued by the next one.
  */
+
 import type { ZoneLock } from '../../firmware/config/index.ts';
-import {
-  allRobots,
-  listedPads,
-  memberOf,
-  type RobotEntry,
-  type Roster,
-} from '../../src/protocol/index.ts';
+import type { RobotEntry } from '../../src/protocol/index.ts';
+import { allRobots, listedPads, memberOf, type Roster } from '../../src/protocol/index.ts';
 import type { MemberOrder } from '../../src/roles/index.ts';
 import { newestRoster, type ZoneStates } from '../client/zone-states.ts';
 import { JOIN_LINE, joinOrder, returningAfterJoin } from './histories.ts';
-import { isTemporary, temporaryRank, toRerank } from './ranks.ts';
 import { repairFor } from './repair.ts';
 
 export interface Wanted {
@@ -146,4 +141,48 @@ export function changeLine(order: MemberOrder, { pads }: Roster): string {
     return `give ${id} ${isTemporary(order.rank) ? 'a temporary rank' : `rank ${order.rank}`}`;
   if (how !== 'replace') return `${how} ${id}`;
   return pads.some((pad) => pad.id === id) ? `add ${id} again` : `accept the new SD card of ${id}`;
+}
+
+/**
+ * By id. A roster change stores its rank, so the swarm can differ from the file, and no change may give
+ * two robots the same rank. A gateway reports a rank above 32 bits as null.
+ */
+type Ranks = Readonly<Record<string, number | null>>;
+
+/** A later run recognizes a temporary rank by its value. These fit in a gateway's 32 bits. */
+const TEMPORARY = { from: 4_294_000_000, count: 256 } as const;
+
+export function isTemporary(rank: number | null | undefined): boolean {
+  return rank != null && rank >= TEMPORARY.from && rank < TEMPORARY.from + TEMPORARY.count;
+}
+
+/** A rank for a robot whose own is still taken. */
+export function temporaryRank(listed: readonly RobotEntry[], ranks: Ranks): number {
+  const used = [...listed.map(({ rank }) => rank), ...Object.values(ranks)];
+  let rank: number = TEMPORARY.from;
+  while (used.includes(rank)) rank += 1;
+  return rank;
+}
+
+/** The members whose rank in the swarm is not the one in their line. */
+export function withOtherRank(listed: readonly RobotEntry[], ranks: Ranks): RobotEntry[] {
+  return listed.filter(({ id, rank }) => Object.hasOwn(ranks, id) && (ranks[id] ?? rank) !== rank);
+}
+
+/**
+ * A rank from `roost member rank` stays, unless its line was edited since, or another listed robot
+ * needs that rank. `listed` are the robots that are members or are to become members.
+ */
+function toRerank(
+  listed: readonly RobotEntry[],
+  ranks: Ranks,
+  edited: readonly string[],
+): RobotEntry[] {
+  const others = withOtherRank(listed, ranks);
+  const moving = new Set(others.filter(({ id }) => edited.includes(id) || isTemporary(ranks[id])));
+  // The loop also visits the robots that it adds.
+  const claimants = new Set(listed.filter((robot) => moving.has(robot) || !others.includes(robot)));
+  for (const { rank } of claimants)
+    for (const holder of others.filter(({ id }) => ranks[id] === rank)) claimants.add(holder);
+  return others.filter((robot) => claimants.has(robot));
 }

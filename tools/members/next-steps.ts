@@ -1,4 +1,5 @@
 /** The commands that put a new robot or pad to work once it is in the swarm file. */
+import { memberOf, padOf } from '../../src/protocol/index.ts';
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import {
@@ -11,7 +12,7 @@ import {
 import { commandFor, quoted, swarmCommand } from '../../firmware/index.ts';
 import { isLoopbackHost, memberAddresses } from '../../firmware/radio/index.ts';
 import { formatDuration } from '../../src/common/format.ts';
-import { hasController, memberOf, padOf } from '../../src/protocol/index.ts';
+import { hasController } from '../../src/protocol/index.ts';
 import { knownAddress } from '../shell/ssh/known-address.ts';
 import { flashingOrder } from '../swarm-file/swarm-file.ts';
 
@@ -39,11 +40,12 @@ interface Situation {
 export function nextSteps(situation: Situation): NextSteps {
   const { config, id, changesTiming } = situation;
   const pad = padOf(config.roster, memberOf(config.roster, id)!);
-  if (config.hub !== undefined) return { steps: hubSteps(situation, pad), notes: [] };
-  const start = pad === null ? robotSteps(situation) : padSteps(situation, pad);
+const hasProcess = pad === null || hasController(config.roster.pads[pad]!);
+  if (config.hub !== undefined) return { steps: hubSteps(situation, hasProcess), notes: [] };
+  const start = pad === null ? robotSteps(situation) : padSteps(situation, hasProcess);
   const gateway = config.telemetry?.gateway ?? null;
   const notes = [
-    ...(pad === null ? [] : padNotes(situation, pad)),
+    ...(pad === null ? [] : padNotes(situation, hasProcess)),
     ...(pad === null && !changesTiming && config.telemetry !== null
       ? ['The other members can keep running. They get the new swarm file with their next update.']
       : []),
@@ -53,13 +55,12 @@ export function nextSteps(situation: Situation): NextSteps {
           `Telemetry through the gateway ${gateway} is reliable only if all members have the same swarm file, so flash all members soon.`,
         ]),
   ];
-  return { steps: [...brokerSteps(situation, pad), ...start], notes };
+  return { steps: [...(hasProcess ? brokerSteps(situation) : []), ...start], notes };
 }
 
-function hubSteps({ path, config, id }: Situation, pad: number | null): Step[] {
+function hubSteps({ path, config, id }: Situation, hasProcess: boolean): Step[] {
   const commands = [flashAllCommand(config, path)];
-  if (!hasProcess(config, pad) || boardOf(config, id) !== id)
-    return [{ why: 'Flash all members.', commands }];
+  if (!hasProcess || boardOf(config, id) !== id) return [{ why: 'Flash all members.', commands }];
   const address = knownAddress(config, id);
   const first =
     address === null
@@ -68,13 +69,9 @@ function hubSteps({ path, config, id }: Situation, pad: number | null): Step[] {
   return [{ why: `${first}. Then install ${id} with its key and broker account.`, commands }];
 }
 
-function hasProcess({ roster }: SwarmConfig, pad: number | null): boolean {
-  return pad === null || hasController(roster.pads[pad]!);
-}
-
-function brokerSteps({ path, config, id }: Situation, pad: number | null): Step[] {
+function brokerSteps({ path, config, id }: Situation): Step[] {
   const { user, passwordFile, caFile } = config.broker;
-  if (!user?.includes('%id') || !hasProcess(config, pad)) return [];
+  if (!user?.includes('%id')) return [];
   const name = user.replaceAll('%id', id);
   const password = passwordFile === null ? null : keyPath(passwordFile, id);
   const folders = [caFile, password && dirname(password)].flatMap((file) =>
@@ -134,17 +131,16 @@ function isOnLoopback({ config }: Situation): boolean {
   return [...memberAddresses(config).values()].some(({ host }) => isLoopbackHost(host));
 }
 
-function padSteps(situation: Situation, pad: number): Step[] {
-  const { path, config, id } = situation;
-  const hasController = hasProcess(config, pad);
+function padSteps(situation: Situation, hasProcess: boolean): Step[] {
+  const { path, id } = situation;
   if (isOnLoopback(situation)) {
     const why = 'Restart all members on this machine. They keep their state.';
     return [{ why, commands: [swarmCommand('up', '', { config: path })] }];
   }
-  const here = hasController ? `${startHere(situation, 'pad')}   # and restart the others` : null;
+  const here = hasProcess ? `${startHere(situation, 'pad')}   # and restart the others` : null;
   return [
     {
-      why: hasController
+      why: hasProcess
         ? `Flash all members, which also installs the key on ${id}, or restart them on this machine. They keep their state.`
         : `Flash or restart all members. They keep their state, and ${id} has no controller to start.`,
       commands: [flashAll(situation), ...(here === null ? [] : [here])],
@@ -152,11 +148,11 @@ function padSteps(situation: Situation, pad: number): Step[] {
   ];
 }
 
-function padNotes({ config, id }: Situation, pad: number): string[] {
+function padNotes({ config, id }: Situation, hasProcess: boolean): string[] {
   const seconds = Math.ceil((config.timing.dockedLeaseMs ?? config.timing.leaseMs) / 1000);
   return [
     `You can restart the members one at a time. A robot can use ${id} once it has the new swarm file.`,
-    ...(hasProcess(config, pad)
+    ...(hasProcess
       ? [
           `After its first start, ${id} may wait up to ${formatDuration(1000 * seconds, Math.ceil)} before it admits a robot.`,
         ]

@@ -28,7 +28,7 @@ import {
   withNextKey,
   withReadmitted,
 } from '../keys/administrator.ts';
-import { keyRecipients, type RotationEnd, rotate } from '../keys/rotation.ts';
+import { idsOf, keyRecipients, type RotationEnd, rotate } from '../keys/rotation.ts';
 import { openZoneRadio } from '../keys/zone-radio.ts';
 import { loadRunningSwarm } from '../members/ask-swarm.ts';
 
@@ -45,6 +45,8 @@ interface RotateOptions extends SwarmOptions {
   /** Distributes the current key again. */
   readonly again?: boolean;
 }
+
+type Switch = Extract<RotationEnd, { how: 'done' }>;
 
 const OVERLAP_BEATS = 10;
 /** TLS and MQTT take five round trips, possibly after an unreachable address. */
@@ -89,24 +91,24 @@ export async function rotateWithout(
     await administrator.save(removed.reduce(withReadmitted, administrator.file));
     await planNextKey(administrator, config, [], options);
     const end = await distribute(administrator, config, notAwaited, options);
-    if (end.how !== 'done') throw new ExitError(...refusalOf(end, config.roster));
-    const missing = end.missing.map((member) => memberId(config.roster, member));
-    if (missing.length > 0)
-      warn(`the new key did not reach ${missing.join(', ')}; flash each of them`);
+    if (end.missing.length > 0)
+      warn(`the new key did not reach ${idsOf(config.roster, end.missing)}; flash each of them`);
     say('the swarm has a new key; update your backup of this folder');
   });
 }
 
-function distribute(
+/** Rejects with an ExitError unless the swarm has switched to the key. */
+async function distribute(
   administrator: Administrator,
   config: SwarmConfig,
   notAwaited: ReadonlySet<MemberIndex>,
   options: RotateOptions,
-): Promise<RotationEnd> {
+): Promise<Switch> {
+  reportRevoked(administrator);
   const stepMs = 2 * config.timing.slotMs;
   const members = keyRecipients(administrator).length;
   const usualMs = Math.max(MIN_TIMEOUT_MS, MIN_ROUNDS * members * stepMs);
-  return rotate({
+  const end = await rotate({
     administrator,
     swarm: config.swarm,
     zone: config.zone,
@@ -118,6 +120,8 @@ function distribute(
     notAwaited,
     onProgress: say,
   });
+  if (end.how !== 'done') throw refusalOf(end, config.roster);
+  return end;
 }
 
 /** Saves the next key in the administrator's file before any member receives it. */
@@ -129,11 +133,7 @@ async function planNextKey(
 ): Promise<void> {
   const { file, roster } = administrator;
   const before = newestKey(file.ring);
-  if (options.again) {
-    say(`distributing key ${before.id} again`);
-    reportRevoked(administrator);
-    return;
-  }
+  if (options.again) return say(`distributing key ${before.id} again`);
   const still = stillRevoked(file, roster);
   if (revoke.length > 0) {
     refuseRepeated(revoke, still, administrator);
@@ -142,24 +142,17 @@ async function planNextKey(
   const revoked = [...new Set([...still, ...revoke])].sort((a, b) => a - b);
   const overlapMs = options.overlap ?? OVERLAP_BEATS * config.timing.beatMs;
   const next = withNextKey(file, revoked, Math.round(overlapMs));
-  if (next === file) {
-    say(`resuming the unfinished rotation to key ${before.id}`);
-    reportRevoked(administrator);
-    return;
-  }
+  if (next === file) return say(`resuming the unfinished rotation to key ${before.id}`);
   if (isUnfinished(file.ring)) say(`skipping the unfinished rotation to key ${before.id}`);
   await administrator.save(next);
   say(`generated key ${before.id + 1} and saved it to ${shownPath(administrator.path)}`);
-  reportRevoked(administrator);
 }
 
 /** A revocation persists even if its rotation was interrupted, so show it in case of a mistake. */
 function reportRevoked({ file, roster }: Administrator): void {
-  const ids = newestKey(file.ring).revoked.map((member) => memberId(roster, member));
-  if (ids.length > 0)
-    say(
-      `this key excludes ${ids.join(', ')}; to readmit a revoked member, run: roost join ID --readmit`,
-    );
+  const ids = idsOf(roster, newestKey(file.ring).revoked);
+  if (ids !== '')
+    say(`this key excludes ${ids}; to readmit a revoked member, run: roost join ID --readmit`);
 }
 
 /** An unfinished revocation may be resumed, but a finished one is not repeated. */
@@ -169,9 +162,8 @@ function refuseRepeated(
   { file, roster }: Administrator,
 ): void {
   if (isUnfinished(file.ring) || !revoke.every((member) => still.includes(member))) return;
-  const names = revoke.map((member) => memberId(roster, member)).join(', ');
   throw usageError(
-    `already revoked: ${names}; to send the current key to members that missed it, run: roost rotate --again`,
+    `already revoked: ${idsOf(roster, revoke)}; to send the current key to members that missed it, run: roost rotate --again`,
   );
 }
 
@@ -192,9 +184,7 @@ function warnOfTooFew(revoked: readonly MemberIndex[], roster: Roster): void {
   );
 }
 
-function report(end: RotationEnd, administrator: Administrator, options: RotateOptions): void {
-  const { roster } = administrator;
-  if (end.how !== 'done') throw new ExitError(...refusalOf(end, roster));
+function report(end: Switch, { roster }: Administrator, options: RotateOptions): void {
   const ids = (members: readonly MemberIndex[]) =>
     members.map((member) => memberId(roster, member));
   const { keyId } = end;
@@ -216,34 +206,29 @@ function report(end: RotationEnd, administrator: Administrator, options: RotateO
     );
 }
 
-function refusalOf(
-  end: Exclude<RotationEnd, { how: 'done' }>,
-  roster: Roster,
-): [message: string, code: (typeof EXIT)[keyof typeof EXIT]] {
-  const ids = (members: readonly MemberIndex[]) =>
-    members.map((member) => memberId(roster, member)).join(', ');
+function refusalOf(end: Exclude<RotationEnd, Switch>, roster: Roster): ExitError {
   const same = 'the old key is still in use';
   switch (end.how) {
     case 'silent': {
-      const names = ids(end.silent);
+      const names = idsOf(roster, end.silent);
       const hint =
         'start the missing members (each needs a key from roost join to respond), ' +
         `or continue without them (--without ${names.replaceAll(', ', ',')}, or --patience 30s)`;
-      return [`no response from ${names}, so ${same}; ${hint}`, EXIT.timeout];
+      return new ExitError(`no response from ${names}, so ${same}; ${hint}`, EXIT.timeout);
     }
     case 'too-few':
-      return [
+      return new ExitError(
         `only ${end.having} of ${roster.robots.length} robots responded, too few to elect a leader, so ${same}; ` +
-          `start ${ids(end.silent)}`,
+          `start ${idsOf(roster, end.silent)}`,
         EXIT.timeout,
-      ];
+      );
     case 'refused':
-      return [
-        `key ${end.newest} on ${ids(end.by)} does not match the administrator's key file, so ${same}; ` +
+      return new ExitError(
+        `key ${end.newest} on ${idsOf(roster, end.by)} does not match the administrator's key file, so ${same}; ` +
           'restore the latest copy of that file, or install new member keys with roost join',
         EXIT.config,
-      ];
+      );
     case 'no-radio':
-      return [`cannot open the radio: ${end.reason}`, EXIT.unreachable];
+      return new ExitError(`cannot open the radio: ${end.reason}`, EXIT.unreachable);
   }
 }

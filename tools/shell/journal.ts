@@ -1,8 +1,7 @@
 /** Reads a member's log from its board's journal. */
 
-import { isObject } from '../../src/common/json.ts';
 import { PassThrough } from 'node:stream';
-import { type JsonObject, parseJson, parseObject } from '../../src/common/json.ts';
+import { isObject, type JsonObject, parseJson, parseObject } from '../../src/common/json.ts';
 import { plainLines } from '../../src/common/plain-text.ts';
 import type { OutputLine } from '../../src/runtime/software.ts';
 import { type BoardShell, errorSummary, runAsRoot } from './board-shell.ts';

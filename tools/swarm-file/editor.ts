@@ -1,6 +1,5 @@
 /** Changes an owner's YAML file. Its comments and layout stay, and a refused edit changes nothing. */
 
-import { unlessInvalid } from './attempt.ts';
 import { isUtf8 } from 'node:buffer';
 import { randomUUID } from 'node:crypto';
 import { accessSync, constants, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
@@ -15,6 +14,7 @@ import {
 } from '../../firmware/config/index.ts';
 import { ConfigError } from '../../firmware/index.ts';
 import { writeAtomically } from '../../firmware/store/index.ts';
+import { unlessInvalid } from './attempt.ts';
 import { appendEntry, withLineFeeds, withoutKey, withValue } from './yaml-text.ts';
 
 const BOM = '\uFEFF';
@@ -111,14 +111,14 @@ export class Editor {
   private adopt(body: string | null, intended: ((value: Settings) => void) | null): boolean {
     if (body === null) return false;
     // An alias, for example, may have lost its anchor.
-const value = unlessInvalid(() => parseSource(withLineFeeds(body), this.path).value);
-if (value === null) return false;
-const expected = structuredClone(this.value);
-intended?.(expected);
-if (intended && !isDeepStrictEqual(value, expected)) return false;
-this.body = body;
-this.value = value;
-return true;
+    const value = unlessInvalid(() => parseSource(withLineFeeds(body), this.path).value);
+    if (value === null) return false;
+    const expected = structuredClone(this.value);
+    intended?.(expected);
+    if (intended && !isDeepStrictEqual(value, expected)) return false;
+    this.body = body;
+    this.value = value;
+    return true;
   }
 }
 

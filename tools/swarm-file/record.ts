@@ -6,11 +6,11 @@
  * reads as the union of both sides.
  */
 
-import { orNull } from './attempt.ts';
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { decodeText, isSshTemplate } from '../../firmware/config/index.ts';
 import { writeAtomically } from '../../firmware/store/index.ts';
+import { orNull } from './attempt.ts';
 
 export const RECORD_FILE = 'swarm.deployed';
 

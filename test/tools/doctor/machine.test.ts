@@ -3,8 +3,8 @@
 import { mkdirSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { portsRow } from '../../../tools/doctor/board/pins.ts';
 import { architectureRow, clockRow, nodeRow } from '../../../tools/doctor/machine.ts';
-import { portsRow } from '../../../tools/doctor/ports.ts';
 import { stateRow } from '../../../tools/doctor/storage.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 

@@ -3,8 +3,12 @@ import { expect, test } from 'vitest';
 import { numberingOf, renumber } from '../../../firmware/config/index.ts';
 import type { GuardName, Roster } from '../../../src/protocol/index.ts';
 import type { ShownState } from '../../../tools/client/zone-states.ts';
-import { changeLine, nextChange, type Wanted } from '../../../tools/members/differences.ts';
-import { isTemporary } from '../../../tools/members/ranks.ts';
+import {
+  changeLine,
+  isTemporary,
+  nextChange,
+  type Wanted,
+} from '../../../tools/members/differences.ts';
 import { remainingProblems, strandedRobots } from '../../../tools/members/reconcile.ts';
 import { repairFor } from '../../../tools/members/repair.ts';
 

@@ -5,6 +5,7 @@
 
 import { statfsSync } from 'node:fs';
 import { plural } from '../../../src/common/format.ts';
+import { sum } from '../../../src/common/sum.ts';
 import { failed, ok, type Row, warn } from '../row.ts';
 import { namesIn, numberOf, textOf } from './files.ts';
 
@@ -30,7 +31,8 @@ export function diskRow(
 ): Row {
   const { freeMb, totalMb } = room(path);
   const mount = mountOf(mountsOf(root), path);
-  const text = formatDiskSpace({ freeMb, totalMb });
+  const [unit, per] = freeMb >= 10_000 ? ['GB', 1000] : ['MB', 1];
+  const text = `${(freeMb / per).toFixed(0)} of ${(totalMb / per).toFixed(0)} ${unit} free`;
   const errors = mount === null ? 0 : errorsOf(root, mount);
   if (errors > 0) {
     return warn(
@@ -52,18 +54,13 @@ export function diskRow(
   return ok('disk', text);
 }
 
-function formatDiskSpace({ freeMb, totalMb }: DiskSpace): string {
-  const [unit, per] = freeMb >= 10_000 ? ['GB', 1000] : ['MB', 1];
-  return `${(freeMb / per).toFixed(0)} of ${(totalMb / per).toFixed(0)} ${unit} free`;
-}
-
 /** Checks for read-only and in-memory mounts. Returns null if the root is writable or unknown. */
 export function rootRow(root: string, state: string): Row | null {
   const mounts = mountsOf(root);
   const top = mountOf(mounts, '/');
   const below = mountOf(mounts, state);
   if (top === null || below === null) return null;
-  if (isReadOnly(below)) {
+  if (below.options.includes('ro')) {
     return failed(
       'root',
       `the state directory is on ${below.at}, which is read-only`,
@@ -77,7 +74,7 @@ export function rootRow(root: string, state: string): Row | null {
       'set ROOST_STATE to a directory on a separate partition, or disable the overlay: sudo raspi-config nonint disable_overlayfs',
     );
   }
-  if (isReadOnly(top))
+  if (top.options.includes('ro'))
     return ok('root', `read-only; the state directory on ${below.at} is writable`);
   return null;
 }
@@ -85,12 +82,9 @@ export function rootRow(root: string, state: string): Row | null {
 /** Errors that ext4 has counted since mkfs or the last fsck. Other file systems keep no count. */
 function errorsOf(root: string, { device, type }: Mount): number {
   if (type !== 'ext4') return 0;
-  const name = device === '/dev/root' ? null : device.replace(/^\/dev\//, '');
-  const names = name === null ? namesIn(root, 'sys/fs/ext4') : [name];
-  return names.reduce(
-    (sum, each) => sum + (numberOf(root, `sys/fs/ext4/${each}/errors_count`) ?? 0),
-    0,
-  );
+  const names =
+    device === '/dev/root' ? namesIn(root, 'sys/fs/ext4') : [device.replace(/^\/dev\//, '')];
+  return sum(names.map((name) => numberOf(root, `sys/fs/ext4/${name}/errors_count`) ?? 0));
 }
 
 /**
@@ -130,11 +124,8 @@ function mountsOf(root: string): Mount[] {
 /** The mount that contains the absolute `path`, or null. */
 function mountOf(mounts: readonly Mount[], path: string): Mount | null {
   const holds = (at: string) => at === '/' || path === at || path.startsWith(`${at}/`);
-  let best: Mount | null = null;
-  for (const mount of mounts) {
-    if (holds(mount.at) && mount.at.length >= (best?.at.length ?? 0)) best = mount;
-  }
-  return best;
+  const holding = mounts.filter(({ at }) => holds(at));
+  return holding.sort((a, b) => a.at.length - b.at.length).at(-1) ?? null;
 }
 
 const IN_MEMORY: ReadonlySet<string> = new Set(['tmpfs', 'ramfs']);
@@ -148,10 +139,6 @@ function isInMemory(mounts: readonly Mount[], mount: Mount): boolean {
     ?.slice('upperdir='.length);
   const below = upper === undefined ? null : mountOf(mounts, upper);
   return below !== null && below.at !== mount.at && isInMemory(mounts, below);
-}
-
-function isReadOnly({ options }: Mount): boolean {
-  return options.includes('ro');
 }
 
 /** /proc/mounts escapes spaces and similar characters in octal. */

@@ -3,9 +3,9 @@
  * not report that value. Paths are relative to `root`, which tests override.
  */
 
-import { orNull } from '../../swarm-file/attempt.ts';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { orNull } from '../../swarm-file/attempt.ts';
 
 /** The file's trimmed text; null if it cannot be read. */
 export function textOf(root: string, path: string): string | null {

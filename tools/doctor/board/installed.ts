@@ -3,9 +3,9 @@
  * writes its health to a file, so the check does not need the member's radio.
  */
 
-import { orNull } from '../../swarm-file/attempt.ts';
 import { readlinkSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { orNull } from '../../swarm-file/attempt.ts';
 import { ok, type Row, warn } from '../row.ts';
 import { textOf } from './files.ts';
 
@@ -68,10 +68,11 @@ export function runningRow(root: string): Row | null {
   const { id, lostLinks } = member;
   const { role = 'member', radio, store, body, stopped } = member.health;
   const who = `${role} ${id} is running`;
+  const despite = (problem: string, fix: string): Row =>
+    warn('member', `${who}, but ${problem}`, fix);
   if (store === 'trouble')
-    return warn(
-      'member',
-      `${who}, but cannot save its state`,
+    return despite(
+      'cannot save its state',
       'see the disk and root checks, and read the log: journalctl -u roost-robot -u roost-pad',
     );
   if (stopped)
@@ -81,29 +82,22 @@ export function runningRow(root: string): Row | null {
       'read the log with journalctl -u roost-pad, then run: sudo systemctl restart roost-pad',
     );
   if (body === 'lost')
-    return warn(
-      'member',
-      `${who}, but its hardware is not responding`,
+    return despite(
+      'its hardware is not responding',
       "check the Arduino's cable or your robot program, and see the ports check",
     );
   if (radio === 'down')
-    return warn(
-      'member',
-      `${who}, but its radio is down`,
+    return despite(
+      'its radio is down',
       'see the radio check, and check the broker or the radio module and its port',
     );
   if (radio === 'up')
-    return warn(
-      'member',
-      `${who}, but has not heard from any other member`,
+    return despite(
+      'has not heard from any other member',
       'check that other members are running with the same key, zone and channel',
     );
   if (lostLinks.length > 0)
-    return warn(
-      'member',
-      `${who}, but has lost its connection over ${lostLinks.join(', ')}`,
-      'see the radio checks',
-    );
+    return despite(`has lost its connection over ${lostLinks.join(', ')}`, 'see the radio checks');
   return ok('member', `${who}; radio, storage and hardware are healthy`);
 }
 

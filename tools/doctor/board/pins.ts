@@ -1,6 +1,7 @@
-/** Checks that a Raspberry Pi's GPIO pins, I2C buses and sensors exist and can be opened. */
+/** Checks that a board's GPIO pins, I2C buses, sensors and serial ports exist and can be opened. */
 
 import { join } from 'node:path';
+import { realPath } from '../../swarm-file/attempt.ts';
 import { mayOpen as canOpen, type MayOpen } from '../machine.ts';
 import { failed, ok, type Row, warn } from '../row.ts';
 import { namesIn, numberOf, textOf } from './files.ts';
@@ -67,4 +68,29 @@ export function sensorRow(root: string, chip: string): Row {
     `the board file needs ${chip}, but I2C is off`,
     `run sudo raspi-config nonint do_i2c 0, and enable the sensor's driver; see ${see}`,
   );
+}
+
+/** USB adapters, USB boards and the Raspberry Pi's UART. */
+const PORT = /^(ttyUSB|ttyACM|ttyAMA)\d+$|^serial\d$/;
+
+/** Tests override `devices` and `mayOpen`. */
+export function portsRow(devices = '/dev', mayOpen: MayOpen = canOpen): Row {
+  const ports = portsIn(devices);
+  if (ports.length === 0) return ok('ports', 'no serial ports');
+  const shut = ports.filter((path) => !mayOpen(path));
+  if (shut.length === 0) return ok('ports', ports.join(', '));
+  return warn(
+    'ports',
+    `permission denied for ${shut.join(', ')}`,
+    'run sudo usermod -aG dialout $USER, then log in again',
+  );
+}
+
+/** Lists each port once, by its stable by-id name if it has one. */
+function portsIn(devices: string): string[] {
+  const byId = namesIn(devices, 'serial/by-id').map((name) => join(devices, 'serial/by-id', name));
+  const plain = namesIn(devices, '.')
+    .filter((name) => PORT.test(name))
+    .map((name) => join(devices, name));
+  return [...Map.groupBy([...byId, ...plain], realPath).values()].map((names) => names[0]!);
 }

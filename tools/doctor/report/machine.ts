@@ -6,6 +6,7 @@
 import { type BoardShell, errorSummary } from '../../shell/board-shell.ts';
 import { FlashError } from '../../shell/flash-error.ts';
 import { runProgram } from '../../shell/run-program.ts';
+import type { Row } from '../row.ts';
 
 /** Runs a script for `sh`, and resolves to its stdout. Rejects with a FlashError. */
 export type RunScript = (script: string, args?: readonly string[]) => Promise<string>;
@@ -49,4 +50,15 @@ export async function readFiles(run: RunScript, paths: readonly string[]): Promi
     path,
     content: data === '-' ? null : Buffer.from(data, 'base64'),
   }));
+}
+
+export interface ReportSource {
+  readonly run: RunScript;
+  readonly rows: readonly Row[];
+  /** The absolute paths on the examined machine. */
+  readonly root: string;
+  readonly swarmFile: string | null;
+  readonly state: string;
+  readonly set: readonly string[];
+  readonly env: NodeJS.ProcessEnv;
 }

@@ -10,20 +10,10 @@ import { plainLines } from '../../../src/common/plain-text.ts';
 import { Redactor } from '../../cli/redactor.ts';
 import { etcTar } from '../../shell/tar-stream.ts';
 import type { Row } from '../row.ts';
-import { type RunScript, readFiles } from './machine.ts';
+import type { ReportSource } from './machine.ts';
+import { readFiles } from './machine.ts';
 import { learnSecrets, PUBLIC_VARIABLE } from './secrets.ts';
 import { SettingsFilter } from './settings.ts';
-
-export interface ReportSource {
-  readonly run: RunScript;
-  readonly rows: readonly Row[];
-  /** The absolute paths on the examined machine. */
-  readonly root: string;
-  readonly swarmFile: string | null;
-  readonly state: string;
-  readonly set: readonly string[];
-  readonly env: NodeJS.ProcessEnv;
-}
 
 export interface Report {
   /** A gzipped tar archive. */
@@ -67,7 +57,7 @@ export async function collectReport(source: ReportSource): Promise<Report> {
   const redactor = new Redactor();
   const settings = new SettingsFilter(redactor);
   const { texts, notes, unreadable, isBroken } = await readSettingsFiles(source, settings);
-  unreadable.push(...(await learnSecrets(redactor, { ...source, settings })));
+  unreadable.push(...(await learnSecrets(redactor, source, settings)));
   // Logs are safe only if all secrets are known.
   const isSafe = unreadable.length === 0 && !isBroken;
   if (unreadable.length > 0)

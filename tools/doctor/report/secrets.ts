@@ -4,7 +4,8 @@ import { basename, dirname, resolve } from 'node:path';
 import { decodeText } from '../../../firmware/config/index.ts';
 import { SECRET_NAME } from '../../../src/runtime/credentials.ts';
 import { isPlainArgument, type Redactor, unquoted } from '../../cli/redactor.ts';
-import { type RunScript, readFiles } from './machine.ts';
+import type { ReportSource } from './machine.ts';
+import { readFiles } from './machine.ts';
 import type { SettingsFilter } from './settings.ts';
 
 /** Files with Wi-Fi passwords, or with variables of the services. */
@@ -26,20 +27,11 @@ const SOURCE_CODE = /\.(pyc?|[mc]?[jt]s|sh|md|c|h|cpp|html|snap)$/;
 export const PUBLIC_VARIABLE =
   /^ROOST_(ROLE|ID|PADS|MONITOR|STATE|CONFIG|CONFIGURATION|FIXED|FLASHED|TRACKED)=/;
 
-interface SecretSearch {
-  readonly run: RunScript;
-  readonly root: string;
-  readonly swarmFile: string | null;
-  readonly state: string;
-  readonly env: NodeJS.ProcessEnv;
-  /** Has already seen the swarm file. */
-  readonly settings: SettingsFilter;
-}
-
-/** Returns the swarm's secret files that this user cannot read. */
+/** Returns the swarm's secret files that this user cannot read. `settings` has seen the swarm file. */
 export async function learnSecrets(
   redactor: Redactor,
-  { run, root, swarmFile, state, env, settings }: SecretSearch,
+  { run, root, swarmFile, state, env }: ReportSource,
+  settings: SettingsFilter,
 ): Promise<string[]> {
   for (const [name, value = ''] of Object.entries(env)) {
     const isSecret = SECRET_NAME.test(name) && value.length > 5 && !isPlainArgument(value);

@@ -106,8 +106,8 @@ async function dispatch(
   step: InZone<Exclude<Step, { kind: 'lock-out' }>>,
 ): Promise<void> {
   const { session } = application;
-const { options, reporter } = session;
-switch (step.kind) {
+  const { options, reporter } = session;
+  switch (step.kind) {
     case 'note':
       return reporter[step.level](step.text);
     case 'record-members':
