@@ -367,9 +367,9 @@ export class UpdateReceiver {
   /** Publishes the progress: immediately if `atOnce`, otherwise at most once per second. */
   private publishProgress(atOnce = false, message: string | null = null): void {
     if (this.order === null) {
-  this.onUp();
-  return;
-}
+      this.onUp();
+      return;
+    }
     const nowMs = performance.now();
     if (!atOnce && nowMs - this.lastProgressMs < PROGRESS_EVERY_MS) return;
     const { id, value } = this.order;

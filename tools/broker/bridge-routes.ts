@@ -28,19 +28,17 @@ export interface Route {
 export function bridgeRoutes(zones: readonly SwarmConfig[]): Route[] {
   const plugs = zones
     .flatMap(({ boards }) => [...boards.values()])
-    .flatMap((board): Route[] => {
-      if (board.kind !== 'plug' || board.broker !== null) return [];
-      const dialect = DIALECTS[board.plug](board.topic, board.outlet);
-      return [{ outgoing: [dialect.commandTopic], incoming: dialect.topics }];
-    });
-  const ofPlugs = (side: 'outgoing' | 'incoming'): string[] => [
-    ...new Set(plugs.flatMap((plug) => plug[side])),
-  ];
+    .filter((board) => board.kind === 'plug')
+    .filter(({ broker }) => broker === null)
+    .map(({ plug, topic, outlet }) => DIALECTS[plug](topic, outlet));
   const routes: Route[] = [];
   if (zones.some(({ telemetry }) => telemetry?.homeAssistant))
     routes.push(homeAssistantRoute(zones[0]!.swarm));
   if (plugs.length > 0)
-    routes.push({ outgoing: ofPlugs('outgoing'), incoming: ofPlugs('incoming') });
+    routes.push({
+      outgoing: [...new Set(plugs.map(({ commandTopic }) => commandTopic))],
+      incoming: [...new Set(plugs.flatMap(({ topics }) => topics))],
+    });
   return routes;
 }
 

@@ -14,12 +14,7 @@ import { realPath } from '../swarm-file/attempt.ts';
 import { selectedZone } from '../swarm-file/swarm-file.ts';
 import { openBoardPort } from './arduino/port.ts';
 import { probeFirmware } from './arduino/probe.ts';
-import {
-  type ExistingFirmware,
-  type ProgramResult,
-  program,
-  type Step,
-} from './arduino/program.ts';
+import { type ExistingFirmware, program, type Step } from './arduino/program.ts';
 import { type Image, imageOf } from './arduino/stk500-client.ts';
 import type { FlashOptions } from './context.ts';
 import { firmwareText } from './firmware-text.ts';
@@ -82,14 +77,7 @@ async function flash(plan: ArduinoPlan, run: TerminalRun): Promise<FlashResult> 
     },
   });
   const whatRemains = (): string => `${path}: ${stateAfter(step ?? 'look')}`;
-  return documentOf(plan, command, await unlessInterrupted(programming, signal, whatRemains));
-}
-
-function documentOf(
-  { path, firmware, title, image }: ArduinoPlan,
-  { id }: FlashOptions,
-  { found, bootLoader, did, now }: ProgramResult,
-): FlashResult {
+  const { found, bootLoader, did, now } = await unlessInterrupted(programming, signal, whatRemains);
   const answer = now === null ? 'no Firmata version' : describe(now);
   const texts = {
     written: `${path}: wrote and verified ${title} (${image.length} bytes); the board reports ${answer}`,
@@ -99,10 +87,10 @@ function documentOf(
   const verdicts = { written: 'good', same: 'unchanged', nothing: 'planned' };
   return {
     schemaVersion: 1,
-    id: id ?? null,
+    id: command.id ?? null,
     board: path,
     verdict: verdicts[did],
-    asked: firmware,
+    asked: plan.firmware,
     bytes: image.length,
     chip: bootLoader.chip,
     bootLoaderBaud: bootLoader.baud,

@@ -56,10 +56,17 @@ export async function run(command: FlashOptions): Promise<void> {
     const { reporter, signal } = flashRun;
     const { id, all = false, without = [] } = command;
     const config = selectedZone(command, { member: id });
-    if (id !== undefined) requireOtaRoute(config, id);
+    if (id !== undefined) {
+      findMember(config, id);
+      const why = otaObstacle(config, id);
+      if (why !== null)
+        throw new FlashError('refused', `${why}; flash over SSH or with an SD card instead`);
+    }
+    const kindOf = (one: string) =>
+      isRobot(config.roster, findMember(config, one)) ? 'robots' : 'pads';
     const key = trustedKey(command, config);
     const sending = (one: string): SendUpdateOptions => ({
-      owner: ownerOf(config, one),
+      owner: { swarm: config.swarm, kind: kindOf(one), id: one },
       key,
       waitMs: command.waitMs,
       ...reporter,
@@ -241,20 +248,6 @@ function checkOptions({ id, all, abort, status, rollback, monitor }: FlashOption
     Boolean,
   );
   if (odd) throw usageError(`${odd} requires shell access to the board; omit --ota to use SSH`);
-}
-
-function ownerOf(config: SwarmConfig, id: string) {
-  const { roster, swarm } = config;
-  const kind = isRobot(roster, findMember(config, id)) ? 'robots' : 'pads';
-  return { swarm, kind, id } as const;
-}
-
-/** Throws a ConfigError or a FlashError unless the member can be updated over MQTT. */
-function requireOtaRoute(config: SwarmConfig, id: string): void {
-  findMember(config, id);
-  const why = otaObstacle(config, id);
-  if (why !== null)
-    throw new FlashError('refused', `${why}; flash over SSH or with an SD card instead`);
 }
 
 /** Why the member cannot be updated over MQTT, or null if it can. */

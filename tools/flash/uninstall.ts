@@ -5,6 +5,7 @@ import { commandFor, swarmCommand } from '../../firmware/index.ts';
 import { isPassive, listedPads, listedRobots } from '../../src/protocol/index.ts';
 import { readZoneStates } from '../client/zone-connection.ts';
 import type { ShownState, Witnesses, ZoneStates } from '../client/zone-states.ts';
+import { NO_WITNESSES } from '../client/zone-states.ts';
 import { listedVoters } from '../members/differences.ts';
 import { errorSummary, runAsRoot } from '../shell/board-shell.ts';
 import { FlashError, unlessInterrupted } from '../shell/flash-error.ts';
@@ -58,7 +59,11 @@ export async function uninstall(run: ShellRun, only: string | null): Promise<Uni
     only === null ? selectedZones(options).flatMap((zone) => namedBoards(zone, without)) : [only];
   await using connections = new Connections(run);
   const targets: Target[] = [];
-  for (const board of await connections.reach(ids)) targets.push(await targetOf(board));
+  for (const board of await connections.reach(ids)) {
+    const { id, shell, facts } = board;
+    requireBoardOf(id, shell, facts);
+    targets.push({ ...board, member: facts.health.id ?? id, isHub: await hasBroker(shell) });
+  }
   if (targets.some(hasRoost)) await removeFrom(run, configs, targets);
   else reporter.log(`Roost is not installed on ${ids.join(', ')}`);
   const verdict = dryRun ? 'planned' : 'uninstalled';
@@ -67,12 +72,6 @@ export async function uninstall(run: ShellRun, only: string | null): Promise<Uni
     board: one.shell.shown,
     verdict: hasRoost(one) ? verdict : 'unchanged',
   }));
-}
-
-async function targetOf(board: ConnectedBoard): Promise<Target> {
-  const { id, shell, facts } = board;
-  requireBoardOf(id, shell, facts);
-  return { ...board, member: facts.health.id ?? id, isHub: await hasBroker(shell) };
 }
 
 function hasRoost({ guard, isHub }: Target): boolean {
@@ -182,15 +181,11 @@ function isAtPad(state: ShownState | undefined): boolean {
   return (state?.place ?? 'away') !== 'away';
 }
 
-function isObserved({ states, witnesses }: ObservedZone): boolean {
-  return states.size + (witnesses?.offline.size ?? 0) + (witnesses?.controllers.size ?? 0) > 0;
-}
-
 /** What uninstalling `ids` would do to the other members. */
 export function harmsOf(zone: ObservedZone, ids: readonly string[]): Harm[] {
-  const { config, states } = zone;
+  const { config, states, witnesses: { offline, controllers } = NO_WITNESSES } = zone;
   const { roster, hub } = config;
-  const isCertain = isObserved(zone);
+  const isCertain = states.size + offline.size + controllers.size > 0;
   const runs = ({ id }: { readonly id: string }): boolean => !isCertain || states.has(id);
   const stays = ({ id }: { readonly id: string }): boolean => !ids.includes(id);
   if (!listedRobots(roster).filter(runs).some(stays)) return [];

@@ -1,5 +1,5 @@
 /** The commands that put a new robot or pad to work once it is in the swarm file. */
-import { memberOf, padOf } from '../../src/protocol/index.ts';
+
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import {
@@ -12,7 +12,7 @@ import {
 import { commandFor, quoted, swarmCommand } from '../../firmware/index.ts';
 import { isLoopbackHost, memberAddresses } from '../../firmware/radio/index.ts';
 import { formatDuration } from '../../src/common/format.ts';
-import { hasController } from '../../src/protocol/index.ts';
+import { hasController, memberOf, padOf } from '../../src/protocol/index.ts';
 import { knownAddress } from '../shell/ssh/known-address.ts';
 import { flashingOrder } from '../swarm-file/swarm-file.ts';
 
@@ -40,7 +40,7 @@ interface Situation {
 export function nextSteps(situation: Situation): NextSteps {
   const { config, id, changesTiming } = situation;
   const pad = padOf(config.roster, memberOf(config.roster, id)!);
-const hasProcess = pad === null || hasController(config.roster.pads[pad]!);
+  const hasProcess = pad === null || hasController(config.roster.pads[pad]!);
   if (config.hub !== undefined) return { steps: hubSteps(situation, hasProcess), notes: [] };
   const start = pad === null ? robotSteps(situation) : padSteps(situation, hasProcess);
   const gateway = config.telemetry?.gateway ?? null;

@@ -41,7 +41,12 @@ export async function run(command: ShutdownCommand): Promise<void> {
       nowMs: () => performance.now(),
       log: say,
     }).run();
-  const result = mergeResults(await Promise.all(zones.map(stop)));
+  const ends = await Promise.all(zones.map(stop));
+  const result: ShutdownResult = {
+    stopped: ends.flatMap(({ stopped }) => stopped),
+    absent: ends.flatMap(({ absent }) => absent),
+    left: Object.assign({}, ...ends.map(({ left }) => left)),
+  };
   const tookMs = performance.now() - startedMs;
   const end = await verifyAbsent(result, zones, swarm.view());
   const isCertain = reportAbsent(end.absent, swarm.view());
@@ -67,15 +72,6 @@ function planOf(
       .map(({ id }) => id),
     gateway: telemetry?.gateway ?? null,
     timeoutMs: patience ?? TIMEOUT_MS,
-  };
-}
-
-/** Merges the results of all zones. */
-function mergeResults(ends: readonly ShutdownResult[]): ShutdownResult {
-  return {
-    stopped: ends.flatMap(({ stopped }) => stopped),
-    absent: ends.flatMap(({ absent }) => absent),
-    left: Object.assign({}, ...ends.map(({ left }) => left)),
   };
 }
 

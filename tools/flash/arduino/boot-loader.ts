@@ -77,12 +77,16 @@ async function identify(client: Stk500Client, path: string): Promise<string> {
     await client.drain();
     const signature = await client.signature().catch(() => null);
     if (signature === null) continue;
-    const { name, fits } = chipOf(signature);
-    if (!fits) {
+    const hex = Buffer.from(signature).toString('hex');
+    const name = FITTING_CHIPS[hex];
+    if (name === undefined) {
       await client.close();
+      const shown = `signature ${hex.replace(/..(?=.)/g, '$& ')}`;
+      const chip =
+        hex in OTHER_CHIPS ? `an ${OTHER_CHIPS[hex]} (${shown})` : `a chip with the ${shown}`;
       throw new FlashError(
         'refused',
-        `the board at ${path} has ${name}, but this firmware requires the ATmega328P of an Uno or Nano; nothing was written`,
+        `the board at ${path} has ${chip}, but this firmware requires the ATmega328P of an Uno or Nano; nothing was written`,
       );
     }
     if (await client.enter()) return name;
@@ -96,28 +100,22 @@ async function identify(client: Stk500Client, path: string): Promise<string> {
   );
 }
 
-/** Signatures of the chips on boards that use STK500 (data sheets, "Signature Bytes"). */
-const CHIPS: Readonly<Record<string, { readonly name: string; readonly fits: boolean }>> = {
-  '1e950f': { name: 'ATmega328P', fits: true },
-  '1e9514': { name: 'ATmega328', fits: true },
-  '1e9516': { name: 'ATmega328PB', fits: true },
-  '1e9307': { name: 'an ATmega8', fits: false },
-  '1e930a': { name: 'an ATmega88', fits: false },
-  '1e930f': { name: 'an ATmega88P', fits: false },
-  '1e9406': { name: 'an ATmega168', fits: false },
-  '1e940b': { name: 'an ATmega168P', fits: false },
-  '1e9587': { name: 'an ATmega32U4', fits: false },
-  '1e9609': { name: 'an ATmega644', fits: false },
-  '1e9703': { name: 'an ATmega1280', fits: false },
-  '1e9705': { name: 'an ATmega1284P', fits: false },
-  '1e9801': { name: 'an ATmega2560', fits: false },
+/** By signature (data sheets, "Signature Bytes"): the chips that run ATmega328P firmware. */
+const FITTING_CHIPS: Readonly<Record<string, string>> = {
+  '1e950f': 'ATmega328P',
+  '1e9514': 'ATmega328',
+  '1e9516': 'ATmega328PB',
 };
-
-/** `name` is worded for use in a sentence. `fits` is true if the chip runs ATmega328P firmware. */
-function chipOf(signature: Uint8Array): { readonly name: string; readonly fits: boolean } {
-  const hex = Buffer.from(signature).toString('hex');
-  const known = CHIPS[hex];
-  const spaced = hex.replace(/..(?=.)/g, '$& ');
-  if (known === undefined) return { name: `a chip with the signature ${spaced}`, fits: false };
-  return known.fits ? known : { ...known, name: `${known.name} (signature ${spaced})` };
-}
+/** The other chips on boards that use STK500. */
+const OTHER_CHIPS: Readonly<Record<string, string>> = {
+  '1e9307': 'ATmega8',
+  '1e930a': 'ATmega88',
+  '1e930f': 'ATmega88P',
+  '1e9406': 'ATmega168',
+  '1e940b': 'ATmega168P',
+  '1e9587': 'ATmega32U4',
+  '1e9609': 'ATmega644',
+  '1e9703': 'ATmega1280',
+  '1e9705': 'ATmega1284P',
+  '1e9801': 'ATmega2560',
+};

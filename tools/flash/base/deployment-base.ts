@@ -2,6 +2,7 @@
 
 import { IDENTICAL_ID, padsHostedBy, type SwarmConfig } from '../../../firmware/config/index.ts';
 import { errorMessage } from '../../../src/common/format.ts';
+import type { BoardShell } from '../../shell/board-shell.ts';
 import {
   type DeploymentRecord,
   RECORD_FILE,
@@ -22,8 +23,6 @@ import {
   readInstalledVersions,
   SETTINGS,
 } from './versions.ts';
-
-type ShellBoard = Pick<ConnectedBoard, 'id' | 'shell' | 'facts'>;
 
 /** A member as it describes itself over MQTT. */
 export interface RemoteBoard {
@@ -48,8 +47,6 @@ const UPDATE_FOLDER = `update this folder, including ${RECORD_FILE}, from the on
 export class DeploymentBase {
   private readonly run: FlashRun;
   private readonly config: SwarmConfig;
-  /** By member: the installed versions that the folder is based on, or that the owner gave up. */
-  private readonly accepted = new Map<string, Versions[]>();
   private readonly sent = new Map<string, Versions>();
   private findings: readonly Finding[] = [];
   private isWritable = true;
@@ -61,35 +58,37 @@ export class DeploymentBase {
 
   /** Changes nothing. Resolves to null if flashing undoes nothing. */
   async survey(
-    boards: readonly ShellBoard[],
+    boards: readonly ConnectedBoard[],
     etcFor: (id: string, kept: PreservedSettings) => Etc,
   ): Promise<UndoReview | null> {
-    const wanted = ({ id, facts }: ShellBoard): Etc => etcFor(id, keptFor(facts, id));
-    const compared: (ComparedBoard & { board: ShellBoard; installed: InstalledVersions })[] = [];
+    const compared: (ComparedBoard & {
+      shell: BoardShell;
+      etc: Etc;
+      installed: InstalledVersions;
+    })[] = [];
     // Another member's board is replaced only with --force, which is explicit enough.
-    for (const board of boards.filter(({ id, facts }) => facts.id === id)) {
-      const etc = wanted(board);
-      const installed = await readInstalledVersions(board.shell, board.facts, etc);
-      compared.push({
-        board,
-        member: this.member(board.id),
-        local: localVersions(etc),
-        installed,
-      });
+    for (const { id, shell, facts } of boards.filter((one) => one.facts.id === one.id)) {
+      const etc = etcFor(id, keptFor(facts, id));
+      const installed = await readInstalledVersions(shell, facts, etc);
+      compared.push({ shell, etc, member: this.member(id), local: localVersions(etc), installed });
     }
     const record = readRecord(this.config.file);
     const findings: Finding[] = [];
     for (const one of compared) {
-      const { id, shell } = one.board;
+      const { shell, etc, member } = one;
       const { current, previous, isRolledBack, settings } = one.installed;
       const newer = newerParts(record, one, compared);
       const read = (path: string, maxBytes: number) => readInstalled(shell, path, maxBytes);
       const difference =
-        newer.length === 0
-          ? []
-          : await describeDifference(wanted(one.board), newer, { read, settings });
-      const isNew = newer.length === 0 && !isRolledBack && !record.has(one.member, SWARM_FILE);
-      findings.push({ id, installed: current, newer, difference, ...(isNew && { previous }) });
+        newer.length === 0 ? [] : await describeDifference(etc, newer, { read, settings });
+      const isNew = newer.length === 0 && !isRolledBack && !record.has(member, SWARM_FILE);
+      findings.push({
+        id: member.id,
+        installed: current,
+        newer,
+        difference,
+        ...(isNew && { previous }),
+      });
     }
     this.findings = findings;
     return this.review((id) => {
@@ -99,7 +98,7 @@ export class DeploymentBase {
     });
   }
 
-  /** Surveys, asks and accepts. A member reports only checksums, so no lines can be shown. */
+  /** Surveys and asks. A member reports only checksums, so no lines can be shown. */
   async checkRemote(boards: readonly RemoteBoard[]): Promise<void> {
     const record = readRecord(this.config.file);
     this.findings = boards.map(({ id, local, installed }): Finding => {
@@ -111,21 +110,17 @@ export class DeploymentBase {
     });
     const review = this.review(() => `${UPDATE_FOLDER}; --ssh with --dry-run shows the lines`);
     if (review !== null) await confirmUndo(this.run, review);
-    this.accept();
   }
 
-  /** Bases the folder on the surveyed versions, once the owner has given up the newer ones. */
-  accept(): void {
-    for (const { id, installed, previous = new Map() } of this.findings)
-      this.accepted.set(id, [previous, installed]);
-  }
-
-  /** Call this before a board changes, because it may complete an interrupted flashing by itself. */
+  /**
+   * Call this before a board changes, because it may complete an interrupted flashing by itself. It
+   * also bases the folder on the surveyed versions, so the owner must have given up the newer ones.
+   */
   recordSending(id: string, versions: Versions): void {
     this.sent.set(id, versions);
+    const { previous, installed } = this.findings.find((one) => one.id === id) ?? {};
     this.update((record) => {
-      for (const one of [...(this.accepted.get(id) ?? []), versions])
-        record.add(this.member(id), one);
+      for (const one of [previous, installed, versions]) if (one) record.add(this.member(id), one);
     });
   }
 

@@ -77,10 +77,7 @@ export class Guard {
 
   /** The hashes of all files in the board's complete releases. */
   async fileHashes(): Promise<Set<string>> {
-    const text = await this.query('has');
-    return new Set(
-      text.split('\n').flatMap((line) => /^[0-9a-f]{64}(?= {2})/.exec(line)?.[0] ?? []),
-    );
+    return new Set((await this.query('has')).match(/(?<=^|\n)[0-9a-f]{64}(?= {2})/g));
   }
 
   /** Whether the running release's files match their checksums. */

@@ -9,6 +9,7 @@ import { pollFor } from '../../cli/polling.ts';
 import { type BoardShell, logIndented } from '../../shell/board-shell.ts';
 import { FlashError } from '../../shell/flash-error.ts';
 import { lastLogLines } from '../../shell/journal.ts';
+import type { FlashReporter } from '../context.ts';
 import type { Etc } from '../etc/etc-files.ts';
 import { type Facts, healthText } from './facts.ts';
 import type { Guard, Verdict } from './guard.ts';
@@ -20,12 +21,10 @@ const NO_PEERS = /no other swarm member is reachable/;
 const CHANGED_LINK =
   '\nTo change the broker, link or key of a running swarm, flash all boards together with --all.';
 
-interface TrialRequest {
+interface TrialRequest extends Pick<FlashReporter, 'log' | 'detail'> {
   readonly shell: BoardShell;
   readonly id: string;
   readonly waitMs: number;
-  readonly log: (line: string) => void;
-  readonly detail: (line: string) => void;
 }
 
 interface Switch {
@@ -92,12 +91,11 @@ export function rollbackText(
 
 /** The board continues the trial on its own, so a broken connection is simply retried. */
 async function watch(
-  request: TrialRequest,
+  { shell, id, waitMs, log, detail }: TrialRequest,
   guard: Guard,
   deployment: number,
   need: string | null,
 ): Promise<Verdict> {
-  const { shell, id, waitMs, log, detail } = request;
   const untilMs = performance.now() + waitMs + VERDICT_GRACE_MS;
   const state =
     `the board has started deployment ${deployment} and will keep it or roll it back automatically. Check the result with ` +

@@ -24,35 +24,26 @@ const OWN_NAMES = /^(swarm\.yaml.*|member\.env|members\.lock|files)$/;
 /** Paths that are safe in tar, in a shell and in a checksum list. */
 const PLAIN = /^[A-Za-z0-9._%@+-]+(\/[A-Za-z0-9._%@+-]+)*$/;
 
-/** Assigns each path in a swarm file its board path. Paths to the same file share one. */
-export class BoardPaths {
-  private readonly folder: string;
-  private readonly assigned = new Map<string, string>();
-
-  /** `folder` is the swarm file's folder. */
-  constructor(folder: string) {
-    this.folder = folder;
-  }
-
-  /** `written` is as in the swarm file, and the result is relative to `etc/`. Both may contain `%id`. */
-  boardPathOf(written: string): string {
-    const path = resolve(this.folder, written);
-    return this.assigned.getOrInsertComputed(path, () => this.allocatePath(path, written));
-  }
-
-  private allocatePath(path: string, written: string): string {
-    const near = relative(this.folder, path).split(sep).join(posix.sep);
-    const isBelow = near !== '' && near !== '..' && !near.startsWith('../');
-    const keeps = !isAbsolute(written) && isBelow && PLAIN.test(near);
-    if (keeps && !OWN_NAMES.test(near.split('/')[0]!)) return near;
-    const own = path.includes('%id') && !basename(path).includes('%id') ? '%id-' : '';
-    const name = `${own}${basename(path).replace(/[^A-Za-z0-9._%@+-]/g, '_')}`;
-    const taken = new Set(this.assigned.values());
-    for (let number = 1; ; number++) {
-      const candidate = `files/${number === 1 ? '' : `${number}-`}${name}`;
-      if (!taken.has(candidate)) return candidate;
-    }
-  }
+/**
+ * Assigns each path in a swarm file its path relative to `etc/`. Paths to the same file share one,
+ * and both may contain `%id`. `folder` is the swarm file's folder.
+ */
+export function boardPathsIn(folder: string): (written: string) => string {
+  const assigned = new Map<string, string>();
+  return (written) =>
+    assigned.getOrInsertComputed(resolve(folder, written), (path) => {
+      const near = relative(folder, path).split(sep).join(posix.sep);
+      const isBelow = near !== '' && near !== '..' && !near.startsWith('../');
+      const keeps = !isAbsolute(written) && isBelow && PLAIN.test(near);
+      if (keeps && !OWN_NAMES.test(near.split('/')[0]!)) return near;
+      const own = path.includes('%id') && !basename(path).includes('%id') ? '%id-' : '';
+      const name = `${own}${basename(path).replace(/[^A-Za-z0-9._%@+-]/g, '_')}`;
+      const taken = new Set(assigned.values());
+      for (let number = 1; ; number++) {
+        const candidate = `files/${number === 1 ? '' : `${number}-`}${name}`;
+        if (!taken.has(candidate)) return candidate;
+      }
+    });
 }
 
 /** A setting in the swarm file, and its value on the board. */

@@ -39,7 +39,13 @@ import { memberFile, openAdministrator, stillRevoked } from '../../keys/administ
 import { masterPathBeside } from '../../keys/master.ts';
 import type { EtcFile } from '../../shell/tar-stream.ts';
 import type { SwarmFile } from '../../swarm-file/swarm-file.ts';
-import { BoardPaths, type Change, changedText, newText, withoutBatteries } from './board-paths.ts';
+import {
+  boardPathsIn,
+  type Change,
+  changedText,
+  newText,
+  withoutBatteries,
+} from './board-paths.ts';
 
 /** The board's file for a key that the administrator takes from the environment. */
 const KEY_FILE = 'swarm.key';
@@ -82,14 +88,14 @@ export function namedFiles(
   const value = withoutBatteries(zone.value);
   // A file with several zones is written from these values.
   for (const pad of Array.isArray(value.pads) ? value.pads : []) pad.waitUntilClear = true;
-  const paths = new BoardPaths(dirname(config.file));
+  const boardPathOf = boardPathsIn(dirname(config.file));
   const files: EtcFile[] = [];
   const changes: Change[] = [];
   /** The board's path of the file that the setting `path` names, or null if it is not set. */
   const relocate = (path: Path): string | null => {
     const written = valueAt(value, path);
     if (typeof written !== 'string') return null;
-    const onBoard = into + paths.boardPathOf(written);
+    const onBoard = into + boardPathOf(written);
     const stays = written.replace(/^\.\//, '') === onBoard;
     if (!stays) changes.push({ path, to: `./${onBoard}` });
     return onBoard;

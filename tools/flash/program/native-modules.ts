@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { posix } from 'node:path';
 import type { Manifest } from '../../../firmware/update/index.ts';
 import { importsLibrary } from '../../../hardware/program/node-runtime.ts';
-import { scriptOf } from './command.ts';
+import { scriptOf } from './imports.ts';
 import type { Program, ProgramFile } from './program-files.ts';
 
 type Arch = Manifest['arch'];

@@ -19,12 +19,14 @@ import { byPath } from '../../release/sums.ts';
 import { unlessInvalid } from '../../swarm-file/attempt.ts';
 import { selectedZones } from '../../swarm-file/swarm-file.ts';
 import { Collector, type ProgramFile } from './collector.ts';
-import { commandOf, pythonModuleOf, scriptOf } from './command.ts';
 import {
+  commandOf,
   javaScriptImports,
   pythonImports,
   pythonModuleFiles,
+  pythonModuleOf,
   requirementPaths,
+  scriptOf,
 } from './imports.ts';
 import type { ProgramNotes } from './notes.ts';
 import type { SecretSources } from './private-files.ts';

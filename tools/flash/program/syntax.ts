@@ -4,8 +4,13 @@ import { posix } from 'node:path';
 import { plainLines } from '../../../src/common/plain-text.ts';
 import type { BoardShell } from '../../shell/board-shell.ts';
 import { FlashError } from '../../shell/flash-error.ts';
-import { pythonModuleOf, scriptOf } from './command.ts';
-import { javaScriptImports, pythonImports, pythonModuleFiles } from './imports.ts';
+import {
+  javaScriptImports,
+  pythonImports,
+  pythonModuleFiles,
+  pythonModuleOf,
+  scriptOf,
+} from './imports.ts';
 import type { Program, ProgramFile } from './program-files.ts';
 
 interface Language {

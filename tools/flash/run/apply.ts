@@ -111,7 +111,6 @@ async function dispatch(
     case 'note':
       return reporter[step.level](step.text);
     case 'record-members':
-      zone.base.accept();
       return recordPlans(zone.members, reporter.log);
     case 'keep-secrets':
       return keepSecrets(session.secrets, session);

@@ -70,25 +70,21 @@ async function settle(
     const { radio = 'down' } = now.get(flashed.id)!;
     const isAlone = hasCompany && radio !== 'joined';
     if (!isAlone && worse.length === 0) return;
-    if (performance.now() > untilMs) throw unsettled(flashed, isAlone, worse, now);
+    if (performance.now() > untilMs) {
+      const { id, shell } = flashed;
+      const what = isAlone
+        ? `${id} is running the new release, but cannot reach any other member`
+        : `after ${id} was updated, ${worse.map((one) => `${one.id} became unhealthy (${healthText(now.get(one.id)!)})`).join(', ')}`;
+      throw new FlashError(
+        'time-out',
+        `${shell.shown}: ${what}; check the swarm with ${swarmCommand('top')}, and roll back ${id} if the update is the cause: ` +
+          commandFor('flash', id, '--rollback', {
+            method: { option: `--ssh ${quoted(shell.shown)}` },
+          }),
+      );
+    }
     await sleep(ASK_EVERY_MS);
   }
-}
-
-function unsettled(
-  { id, shell }: ConnectedBoard,
-  isAlone: boolean,
-  worse: readonly ConnectedBoard[],
-  now: ReadonlyMap<string, Facts['health']>,
-): FlashError {
-  const what = isAlone
-    ? `${id} is running the new release, but cannot reach any other member`
-    : `after ${id} was updated, ${worse.map((one) => `${one.id} became unhealthy (${healthText(now.get(one.id)!)})`).join(', ')}`;
-  return new FlashError(
-    'time-out',
-    `${shell.shown}: ${what}; check the swarm with ${swarmCommand('top')}, and roll back ${id} if the update is the cause: ` +
-      commandFor('flash', id, '--rollback', { method: { option: `--ssh ${quoted(shell.shown)}` } }),
-  );
 }
 
 const RADIO = ['down', 'up', 'joined'];

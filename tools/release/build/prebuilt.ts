@@ -127,18 +127,13 @@ async function sbomText(arch: Manifest['arch'], parts: readonly Part[]): Promise
 }
 
 function componentOf(cdx: CycloneDx, part: Part): InstanceType<CycloneDx['Models']['Component']> {
-  const { name, version, license, description, sha512, role, purl } = part;
+  const { name, version, license, description, sha512, type, purl } = part;
   const { ComponentType, HashAlgorithm } = cdx.Enums;
-  const types = {
-    library: ComponentType.Library,
-    runtime: ComponentType.Platform,
-    firmware: ComponentType.Firmware,
-  };
   const [scope, bare] = name.startsWith('@') ? name.split('/', 2) : [undefined, name];
   const licenses = new cdx.Contrib.License.Factories.LicenseFactory((text) => {
     if (!EXPRESSION.test(text)) throw new Error(`${text} is not a valid SPDX license expression`);
   });
-  return new cdx.Models.Component(types[role], bare!, {
+  return new cdx.Models.Component(ComponentType[type], bare!, {
     ...(scope === undefined ? {} : { group: scope }),
     ...(description === null ? {} : { description }),
     version,

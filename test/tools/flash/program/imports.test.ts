@@ -1,10 +1,11 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { pythonModuleOf, scriptOf } from '../../../../tools/flash/program/command.ts';
 import {
   javaScriptImports,
   pythonImports,
+  pythonModuleOf,
   requirementPaths,
+  scriptOf,
 } from '../../../../tools/flash/program/imports.ts';
 import { anyCharacter } from '../../../support/any-character.ts';
 
