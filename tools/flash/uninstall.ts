@@ -4,7 +4,7 @@ import type { SwarmConfig } from '../../firmware/config/index.ts';
 import { commandFor, swarmCommand } from '../../firmware/index.ts';
 import { isPassive, listedPads, listedRobots } from '../../src/protocol/index.ts';
 import { readZoneStates } from '../client/zone-connection.ts';
-import type { ShownState, Witnesses, ZoneStates } from '../client/zone-states.ts';
+import type { ShownState, ZoneClient } from '../client/zone-states.ts';
 import { NO_WITNESSES } from '../client/zone-states.ts';
 import { listedVoters } from '../members/differences.ts';
 import { errorSummary, runAsRoot } from '../shell/board-shell.ts';
@@ -164,10 +164,8 @@ async function wasLastAtPad(zone: SwarmConfig, id: string): Promise<boolean> {
   return isAtPad(states.get(id) ?? witnesses?.offline.get(id));
 }
 
-interface ObservedZone {
+interface ObservedZone extends Pick<ZoneClient, 'states' | 'witnesses'> {
   readonly config: SwarmConfig;
-  readonly states: ZoneStates;
-  readonly witnesses?: Witnesses | undefined;
 }
 
 interface Harm {

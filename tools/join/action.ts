@@ -173,27 +173,8 @@ async function send(
   line: string,
   { force = false }: JoinOptions,
 ): Promise<void> {
-  const there = `${target.host}:${target.path}`;
-  const result = await writeBySsh(target, `${line}\n`, {
-    force,
-    program: process.env.ROOST_SSH || 'ssh',
-  });
-  switch (result.end) {
-    case 'written':
-      say(`wrote ${there}, mode 0600`);
-      return;
-    case 'exists':
-      throw usageError(
-        `${there} already exists; specify another path, or use --force to overwrite it`,
-      );
-    case 'unreachable':
-      throw new ExitError(
-        `cannot connect to ${target.host} over SSH; test the connection with: ssh ${quoted(target.host)}`,
-        EXIT.unreachable,
-      );
-    case 'failed':
-      throw new ExitError(`${there}: ${result.what}; log in over SSH to investigate`, EXIT.config);
-  }
+  await writeBySsh(target, `${line}\n`, { force, program: process.env.ROOST_SSH || 'ssh' });
+  say(`wrote ${target.host}:${target.path}, mode 0600`);
 }
 
 async function show(id: string, line: string): Promise<void> {
@@ -261,16 +242,19 @@ function refuseOverSwarmKey(path: string, configured: string): void {
   if (path !== keyPath(configured, ADMINISTRATOR_ID)) return;
   const master = masterPathBeside(path);
   const why = existsSync(master) ? ` (found the master key ${shownPath(master)})` : '';
-  if (why === '') {
-    if (!existsSync(path)) return;
-    const file = parseKeyFile(secretText(readFileSync(path)));
-    if (typeof file === 'string' || file.member !== null) return;
-  }
+  if (why === '' && !isAdministrators(path)) return;
   throw new ExitError(
     `${shownPath(path)}: refusing to overwrite the administrator's key file${why}; ` +
       'to run members on this machine too, set key: { file: ./%id.key }',
     EXIT.config,
   );
+}
+
+/** Whether the file is an administrator's key file. */
+function isAdministrators(path: string): boolean {
+  if (!existsSync(path)) return false;
+  const file = parseKeyFile(secretText(readFileSync(path)));
+  return typeof file !== 'string' && file.member === null;
 }
 
 const LONGEST_LINE = 4096;

@@ -6,7 +6,9 @@
  */
 
 import { createHash } from 'node:crypto';
+import { quoted } from '../../firmware/index.ts';
 import { errorMessage } from '../../src/common/format.ts';
+import { EXIT, ExitError, usageError } from '../cli/errors.ts';
 import { shellCommand } from '../shell/board-shell.ts';
 import { runProgram } from '../shell/run-program.ts';
 import { PLAIN_SESSION } from '../shell/ssh/greeting.ts';
@@ -20,15 +22,6 @@ export interface SshTarget {
 
 /** The default remote path of a key. */
 export const DEFAULT_PATH = 'swarm.key';
-
-export type SshEnd =
-  | { readonly end: 'written' }
-  /** The file already exists and was left unchanged. */
-  | { readonly end: 'exists' }
-  /** No connection. ssh has printed the reason on stderr. */
-  | { readonly end: 'unreachable' }
-  /** `what` describes the failure. */
-  | { readonly end: 'failed'; readonly what: string };
 
 /** Parses `user@host[:path]`. Returns null if it is malformed. */
 export function parseSshTarget(text: string): SshTarget | null {
@@ -52,34 +45,37 @@ const SCRIPT = [
   'sha256sum "$1" | cut -c1-64',
 ].join('\n');
 
-/** Writes `text` to the remote file with mode 0600. Tests override `program`. Never rejects. */
+/** Writes `text` to the remote file with mode 0600. Rejects with an ExitError. */
 export async function writeBySsh(
   { host, path }: SshTarget,
   text: string,
-  options: { readonly force: boolean; readonly program?: string },
-): Promise<SshEnd> {
-  const argv = ['sh', '-c', SCRIPT, 'roost', path, options.force ? 'force' : ''];
+  { force, program }: { readonly force: boolean; readonly program: string },
+): Promise<void> {
+  const failure = (what: string): ExitError =>
+    new ExitError(`${host}:${path}: ${what}; log in over SSH to investigate`, EXIT.config);
+  const argv = ['sh', '-c', SCRIPT, 'roost', path, force ? 'force' : ''];
   const settings = PLAIN_SESSION.flatMap((one) => ['-o', one]);
-  const ran = await runProgram(
-    [options.program ?? 'ssh', ...settings, '--', host, shellCommand(argv)],
-    {
-      input: Buffer.from(text),
-      onStderr: (output) => process.stderr.write(output),
-    },
-  ).catch(errorMessage);
-  if (typeof ran === 'string') return { end: 'failed', what: ran };
+  const ran = await runProgram([program, ...settings, '--', host, shellCommand(argv)], {
+    input: Buffer.from(text),
+    onStderr: (output) => process.stderr.write(output),
+  }).catch(errorMessage);
+  if (typeof ran === 'string') throw failure(ran);
   const { code, stdout } = ran;
-  if (code === 255) return { end: 'unreachable' };
-  if (code !== 0) return { end: 'failed', what: `cannot write ${path} on the remote machine` };
+  // ssh has printed the reason on stderr.
+  if (code === 255)
+    throw new ExitError(
+      `cannot connect to ${host} over SSH; test the connection with: ssh ${quoted(host)}`,
+      EXIT.unreachable,
+    );
+  if (code !== 0) throw failure(`cannot write ${path} on the remote machine`);
   // The login shell may have printed a greeting.
-  if (stdout.endsWith('exists\n')) return { end: 'exists' };
+  if (stdout.endsWith('exists\n'))
+    throw usageError(
+      `${host}:${path} already exists; specify another path, or use --force to overwrite it`,
+    );
   const [mode, hash] = stdout.trim().split('\n').slice(-2);
   if (hash !== createHash('sha256').update(text).digest('hex'))
-    return { end: 'failed', what: `${path} does not match the key that was sent` };
+    throw failure(`${path} does not match the key that was sent`);
   if (!mode?.endsWith('-rw-------'))
-    return {
-      end: 'failed',
-      what: `${path} was written with mode ${mode}, so other users may be able to read it`,
-    };
-  return { end: 'written' };
+    throw failure(`${path} was written with mode ${mode}, so other users may be able to read it`);
 }

@@ -40,6 +40,21 @@ import {
 import { Editor } from '../swarm-file/editor.ts';
 import { flowText } from '../swarm-file/yaml-text.ts';
 
+interface AddressRequest {
+  /** The swarm file as the user named it. */
+  readonly path: string;
+  /** All zones, because they may share a machine. */
+  readonly zones: readonly SwarmConfig[];
+  readonly zone: SwarmConfig;
+  /** The zone's link that gives each member an address. */
+  readonly link: WrittenLink | undefined;
+  readonly id: string;
+  /** False for a pad without a controller. */
+  readonly hasProcess: boolean;
+  /** The value of `--address`. */
+  readonly given: string | undefined;
+}
+
 export interface Newcomer {
   readonly id: string;
   readonly role: 'robot' | 'pad';
@@ -81,11 +96,15 @@ export function addToFile(path: string, set: readonly string[], newcomer: Newcom
   const written = value[key] as MemberSettings[];
   const sibling = siblingOf(path, before, written, newcomer);
   const entry = entryFor(asListed(before), written, sibling, newcomer);
+  const hasProcess = hasController(writtenGuard(entry));
+  const given = newcomer.address;
   const link = linksIn(value).find(({ transport }) => transport.unicast);
   // A hosted pad takes the next free port of its board.
   const isOnHub = isJoint(writtenGuard(entry)) && written.some((pad) => pad.id === before.hub);
-  const isDerived = ('ssh' in entry || isOnHub) && newcomer.address === undefined;
-  const address = isDerived ? null : newAddress(path, all, before, link, entry, newcomer);
+  const isDerived = ('ssh' in entry || isOnHub) && given === undefined;
+  const address = isDerived
+    ? null
+    : newAddress({ path, zones: all, zone: before, link, id, hasProcess, given });
   const list = listPath(path, before, key, all.length);
   const editor = new Editor(path);
   if (!editor.append(list, entry))
@@ -269,19 +288,9 @@ function requireOwnPlug(path: string, { boards }: SwarmConfig, id: string): void
   );
 }
 
-/**
- * Null if the file needs no address for the member. `link` gives each member of `zone` one, and all
- * `zones` may share a machine. Throws ConfigError.
- */
-function newAddress(
-  path: string,
-  zones: readonly SwarmConfig[],
-  zone: SwarmConfig,
-  link: WrittenLink | undefined,
-  entry: MemberSettings,
-  { id, address: given }: Newcomer,
-): string | null {
-  const hasProcess = hasController(writtenGuard(entry));
+/** Null if the file needs no address for the member. Throws ConfigError. */
+function newAddress(request: AddressRequest): string | null {
+  const { path, zones, zone, link, id, hasProcess, given } = request;
   const written = link?.written;
   if (typeof written !== 'object' || !hasProcess) {
     if (given === undefined) return null;

@@ -1,7 +1,8 @@
 import { chmodSync, existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { parseSshTarget, type SshEnd, writeBySsh } from '../../../tools/keys/ssh.ts';
+import { exitCodeOf } from '../../../tools/cli/errors.ts';
+import { parseSshTarget, writeBySsh } from '../../../tools/keys/ssh.ts';
 import { normalize } from '../../support/messages.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 
@@ -17,8 +18,11 @@ function fakeSsh(name: string, body: string): string {
 }
 
 const LOCAL = 'cd "$(dirname "$0")" && for last; do :; done; echo a greeting; exec sh -c "$last"';
-const write = (path: string, program: string, force = false): Promise<SshEnd> =>
-  writeBySsh({ host: 'pi@robot', path }, LINE, { force, program });
+const write = (path: string, program: string, force = false): Promise<string> =>
+  writeBySsh({ host: 'pi@robot', path }, LINE, { force, program }).then(
+    () => 'written',
+    (error: Error) => `exit ${exitCodeOf(error)}: ${error.message}`,
+  );
 
 describe('an address', () => {
   test.each([
@@ -44,7 +48,7 @@ describe('a key over ssh', () => {
     const ssh = fakeSsh('ssh', LOCAL);
     // Of an earlier try that was broken off, and open to all.
     writeFileSync(join(folder, 'swarm.key.part'), 'half', { mode: 0o644 });
-    expect(await write('swarm.key', ssh)).toEqual({ end: 'written' });
+    expect(await write('swarm.key', ssh)).toBe('written');
     expect(readFileSync(join(folder, 'swarm.key'), 'utf8')).toBe(LINE);
     expect(statSync(join(folder, 'swarm.key')).mode & 0o777).toBe(0o600);
     expect(existsSync(join(folder, 'swarm.key.part'))).toBe(false);
@@ -55,16 +59,18 @@ describe('a key over ssh', () => {
 
   test('is written to a path with special characters', async () => {
     const path = "it's $HOME; rm -rf `x` *.key";
-    expect(await write(path, fakeSsh('odd', LOCAL))).toEqual({ end: 'written' });
+    expect(await write(path, fakeSsh('odd', LOCAL))).toBe('written');
     expect(readFileSync(join(folder, path), 'utf8')).toBe(LINE);
   });
 
   test('replaces another key only on request', async () => {
     const ssh = fakeSsh('again', LOCAL);
     writeFileSync(join(folder, 'old.key'), 'old', { mode: 0o644 });
-    expect(await write('old.key', ssh)).toEqual({ end: 'exists' });
+    expect(await write('old.key', ssh)).toMatchInlineSnapshot(
+      `"exit 2: pi@robot:old.key already exists; specify another path, or use --force to overwrite it"`,
+    );
     expect(readFileSync(join(folder, 'old.key'), 'utf8')).toBe('old');
-    expect(await write('old.key', ssh, true)).toEqual({ end: 'written' });
+    expect(await write('old.key', ssh, true)).toBe('written');
     expect(readFileSync(join(folder, 'old.key'), 'utf8')).toBe(LINE);
     expect(statSync(join(folder, 'old.key')).mode & 0o777).toBe(0o600);
   });
@@ -80,11 +86,8 @@ describe('a key over ssh', () => {
   });
 
   test('needs ssh', async () => {
-    expect(normalize(await write('k', join(folder, 'none')))).toMatchInlineSnapshot(`
-      {
-        "end": "failed",
-        "what": "cannot run <scratch>/none: spawn <scratch>/none ENOENT; check that it is installed",
-      }
-    `);
+    expect(normalize(await write('k', join(folder, 'none')))).toMatchInlineSnapshot(
+      `"exit 3: pi@robot:k: cannot run <scratch>/none: spawn <scratch>/none ENOENT; check that it is installed; log in over SSH to investigate"`,
+    );
   });
 });

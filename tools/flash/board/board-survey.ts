@@ -11,10 +11,9 @@ import { systemWarnings } from '../../shell/system-needs.ts';
 import type { Etc } from '../etc/etc-files.ts';
 import { leakWarning } from '../program/notes.ts';
 import { planProgram } from '../program/transfer.ts';
-import type { EtcVersions } from './board-change.ts';
+import type { EtcVersions } from './board-plan.ts';
 import { type BoardSurvey, leastAction } from './board-plan.ts';
-import type { Facts } from './facts.ts';
-import type { Guard } from './guard.ts';
+import type { ConnectedBoard } from './guard.ts';
 import { isTracked } from './installed-board.ts';
 
 /** The group that gives the member's user access to each kind of device. */
@@ -23,10 +22,7 @@ const GROUPS: readonly (readonly [device: RegExp, group: string])[] = [
   [/^\/dev\/tty/, 'dialout'],
 ];
 
-export interface BoardTarget {
-  readonly shell: BoardShell;
-  readonly guard: Guard;
-  readonly facts: Facts;
+export interface BoardTarget extends Pick<ConnectedBoard, 'shell' | 'guard' | 'facts'> {
   readonly etc: Etc;
   readonly release: ReleaseTree;
 }

@@ -47,7 +47,7 @@ const DEVICE_GRANTS: Readonly<Record<DeviceName, readonly string[]>> = {
 
 /** Extra files for the deployment's `etc/`. */
 export function accessFiles(config: SwarmConfig, id: string): EtcFile[] {
-  const board = flashedBoard(config, id);
+  const board = boardOf(config, id);
   const lines = [...new Set(accessLines(board))];
   if (lines.length === 0) return [];
   const content = Buffer.from(lines.map((line) => `${line}\n`).join(''));
@@ -56,17 +56,13 @@ export function accessFiles(config: SwarmConfig, id: string): EtcFile[] {
 
 /** Throws a ConfigError for what cannot work on any board. The guard checks the rest. */
 export function assertDeployable(config: SwarmConfig, id: string): void {
-  const board = flashedBoard(config, id);
+  const board = boardOf(config, id);
+  const refusal = (what: string, fix: string) => configError(shownPath(config.file), what, fix);
   if (board.kind === 'socket' && CONTROL_CHARACTER.test(board.written))
-    throw configError(
-      shownPath(config.file),
-      `the socket path of ${id} contains a control character`,
-      'remove it',
-    );
+    throw refusal(`the socket path of ${id} contains a control character`, 'remove it');
 }
 
-/** The board setting of a member, or that of the slots for an identical robot. */
-export function flashedBoard({ anonymous, boards, roster }: SwarmConfig, id: string): BoardConfig {
+function boardOf({ anonymous, boards, roster }: SwarmConfig, id: string): BoardConfig {
   return boards.get(anonymous && id === IDENTICAL_ID ? roster.robots[0]!.id : id)!;
 }
 

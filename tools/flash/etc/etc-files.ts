@@ -9,6 +9,7 @@
 import { createHash } from 'node:crypto';
 import { bodyOf, requireNoHazard } from '../../../firmware/body/index.ts';
 import { parseBrokerUrl } from '../../../firmware/config/choices.ts';
+import type { BoardConfig } from '../../../firmware/config/index.ts';
 import {
   applySettings,
   configError,
@@ -44,7 +45,7 @@ import { signatureWarnings } from '../../swarm-file/signature-warnings.ts';
 import { allZones, selectedZone } from '../../swarm-file/swarm-file.ts';
 import type { SecretSources } from '../program/private-files.ts';
 import { NO_PROGRAM, type Program, programOf } from '../program/program-files.ts';
-import { accessFiles, assertDeployable, flashedBoard } from './access.ts';
+import { accessFiles, assertDeployable } from './access.ts';
 import { type Change, newText } from './board-paths.ts';
 import { boardKey, type NamedFiles, type NamedFilesRequest, namedFiles } from './named-files.ts';
 
@@ -150,7 +151,7 @@ export function etcFilesOf(request: EtcRequest): Etc {
     digest,
     fixedDigest,
     devices,
-    needs: systemNeedsOf(flashedBoard(config, id), devices),
+    needs: systemNeedsOf(boardToFlash(config, id), devices),
     address: addressOf(config, id),
   };
 }
@@ -271,6 +272,10 @@ function digestOf(
   return hash.digest('hex').slice(0, 12);
 }
 
+function boardToFlash(config: SwarmConfig, id: string): BoardConfig {
+  return config.boards.get(memberId(config.roster, memberToFlash(config, id)))!;
+}
+
 /** Warns about a broker at localhost, which on the board means the board itself. */
 function localBrokers({ links, telemetry }: SwarmConfig): string[] {
   const isLocal = (url: string) => {
@@ -318,7 +323,7 @@ function boardUrls({ boards }: SwarmConfig): string[] {
 }
 
 function devicesOf(config: SwarmConfig, id: string): string[] {
-  const board = flashedBoard(config, id);
+  const board = boardToFlash(config, id);
   const devices = (bodyOf(board).devices?.(board) ?? []).map(({ path }) => path);
   const radios = config.links.flatMap(
     (link) => radioDevice(link)?.path.replaceAll('%id', id) ?? [],

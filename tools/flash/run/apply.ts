@@ -16,9 +16,14 @@ import type { BoardShell } from '../../shell/board-shell.ts';
 import { FlashError } from '../../shell/flash-error.ts';
 import { rememberAddress } from '../../shell/ssh/known-address.ts';
 import { readSwarmFile, selectedZone } from '../../swarm-file/swarm-file.ts';
-import { boardChanges, resultText } from '../board/board-change.ts';
 import { advanceClock } from '../board/board-clock.ts';
-import { type FlashReport, factsLine, planBoard } from '../board/board-plan.ts';
+import {
+  boardChanges,
+  type FlashReport,
+  factsLine,
+  planBoard,
+  resultText,
+} from '../board/board-plan.ts';
 import { refreshSurvey } from '../board/board-survey.ts';
 import { checkFacts } from '../board/facts.ts';
 import { flashBoard } from '../board/flash-board.ts';

@@ -13,9 +13,15 @@ import type { MembersReview } from '../../members/adopt-plans.ts';
 import { listedVoters, nextChange, wantedOf } from '../../members/differences.ts';
 import { repairFor } from '../../members/repair.ts';
 import type { UndoReview } from '../base/deployment-base.ts';
-import { type BoardChange, boardChanges, planLines } from '../board/board-change.ts';
 import type { BoardPlan } from '../board/board-plan.ts';
-import { type BoardSurvey, planBoard, replacedMembers } from '../board/board-plan.ts';
+import {
+  type BoardChange,
+  type BoardSurvey,
+  boardChanges,
+  planBoard,
+  planLines,
+  replacedMembers,
+} from '../board/board-plan.ts';
 import type { FlashOptions } from '../context.ts';
 import type { Separation } from '../etc/network.ts';
 import type { Adoption } from './adoption.ts';

@@ -26,13 +26,11 @@ export function withProgress(
   const parts = [
     `Completed: ${done.join(', ') || 'none'}. Remaining: ${notDone.join(', ') || 'none'}.`,
     dryRun ? '' : ' Run the same command again to continue; it skips boards that are up to date.',
-    behind.length > 0 && behind.length < moving.length ? splitText(behind) : '',
+    behind.length > 0 && behind.length < moving.length
+      ? `\nThe swarm is split, and some robots cannot charge: the previous link or key is still on ${behind.join(', ')}. To undo the change, restore the swarm file and key before you run the command.`
+      : '',
   ];
   return extended(error, parts.join(''), { done, notDone });
-}
-
-function splitText(behind: readonly string[]): string {
-  return `\nThe swarm is split, and some robots cannot charge: the previous link or key is still on ${behind.join(', ')}. To undo the change, restore the swarm file and key before you run the command.`;
 }
 
 function extended(error: unknown, text: string, details: FlashError['details']): unknown {

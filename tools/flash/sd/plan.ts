@@ -24,7 +24,6 @@ import { firstRun } from './first-run.ts';
 import { configFile, withFreeUart } from './system-setup.ts';
 
 export interface CardPlan {
-  readonly os: CardOs;
   /** In write order. The file that triggers the board's setup comes last. */
   readonly files: readonly PlannedFile[];
   /** Files from other tools, which are kept under another name. */
@@ -51,7 +50,6 @@ export function planCard(card: Card, request: CardRequest, force: boolean): Card
     setup.unshift(textFile('cmdline.txt', `${cmdline}\n`, what));
   }
   return {
-    os: card.os,
     files: [...payload(request), ...configFile(card, request.needs), ...setup],
     kept: foreign
       .filter((path) => path !== 'cmdline.txt')

@@ -85,21 +85,21 @@ export function leanPlugin(): Plugin {
         return { contents: instead, loader: 'js' };
       });
       // Avoid the Node.js entry point of cbor-x, which loads the addon and bypasses the bundler.
-      build.onResolve(
-        { filter: /^cbor-x$/ },
-        async ({ path, importer, resolveDir, pluginData }) => {
-          if (pluginData === NAMESPACE) return null;
-          const options = {
-            kind: 'require-call',
-            importer,
-            resolveDir,
-            pluginData: NAMESPACE,
-          } as const;
-          const { path: found, errors } = await build.resolve(`${path}/package.json`, options);
-          return errors.length > 0
-            ? { errors }
-            : { path: found.replace(/package\.json$/, 'index.js') };
-        },
+      build.onResolve({ filter: /^cbor-x$/ }, ({ path, ...from }) =>
+        from.pluginData === NAMESPACE
+          ? null
+          : build
+              .resolve(`${path}/package.json`, {
+                kind: 'require-call',
+                importer: from.importer,
+                resolveDir: from.resolveDir,
+                pluginData: NAMESPACE,
+              })
+              .then(({ path: found, errors }) => ({
+                ...(errors.length > 0
+                  ? { errors }
+                  : { path: found.replace(/package\.json$/, 'index.js') }),
+              })),
       );
     },
   };

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { newKeyText, writeNewSecret } from '../../../../firmware/settings/key.ts';
-import { boardChanges, planLines } from '../../../../tools/flash/board/board-change.ts';
+import { boardChanges, planLines } from '../../../../tools/flash/board/board-plan.ts';
 import { parseFacts } from '../../../../tools/flash/board/facts.ts';
 import { type Etc, etcFilesOf } from '../../../../tools/flash/etc/etc-files.ts';
 import { networkOf, separations } from '../../../../tools/flash/etc/network.ts';
