@@ -36,21 +36,25 @@ export async function runAndReport(
   } catch (thrown) {
     const error = withMissingSecrets(thrown, command);
     run.reporter.explainFailure();
-    const { kind: verdict = 'refused', details } = error instanceof FlashError ? error : {};
-    if (json)
-      printJson({
-        schemaVersion: 1,
-        id: id ?? null,
-        verdict,
-        error: errorMessage(error),
-        ...details,
-      });
-    if (verdict === 'interrupted') {
-      process.stderr.write(`\nroost: ${withInvokedCommand(errorMessage(error))}\n`);
+    if (json) printJson(failure(id, error));
+    if (error instanceof FlashError && error.kind === 'interrupted') {
+      process.stderr.write(`\nroost: ${withInvokedCommand(error.message)}\n`);
       if (caught) end(caught);
     }
     throw error;
   }
+}
+
+function failure(id: string | undefined, error: unknown): FlashResult {
+  const verdict = error instanceof FlashError ? error.kind : 'refused';
+  const details = error instanceof FlashError ? error.details : {};
+  return {
+    schemaVersion: 1,
+    id: id ?? null,
+    verdict,
+    error: errorMessage(error),
+    ...details,
+  };
 }
 
 function end(signal: NodeJS.Signals): void {
