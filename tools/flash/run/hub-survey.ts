@@ -39,7 +39,8 @@ import type { Connections } from './connections.ts';
 interface HubRequest {
   readonly options: FlashOptions;
   readonly id: string;
-  readonly connections: Connections /** The boards that will be flashed, by zone. The hub is in the first zone, if in any. */;
+  readonly connections: Connections;
+  /** The boards that will be flashed, by zone. The hub is in the first zone, if in any. */
   readonly boardsByZone: readonly (readonly ConnectedBoard[])[];
   /** What the boards of the first zone use so far. */
   readonly networks: readonly Network[];
