@@ -29,13 +29,23 @@ export interface Outcome extends Verdict {
   readonly strike: InjectedFault;
 }
 
+export interface Theory {
+  readonly formula: string;
+  /** The formula's value for this size. Null if there is no bound. */
+  readonly frames: number | null;
+}
+
 /** What one algorithm was measured with. */
 export interface ComparedRow {
   readonly algorithm: string;
   readonly robots: number;
   readonly medium: Medium;
   readonly profile: string;
+  /** The paper's cost: of an entry without retries, or of the worst election. */
+  readonly theory: Theory;
   readonly outcomes: readonly (Verdict & { readonly strike: string })[];
+  /** The group size under faults and churn. A weakness shows at any size. */
+  readonly struckRobots: number;
 }
 
 /** Null means that a value could not be measured, because no robot entered the pad. */
@@ -45,8 +55,6 @@ export interface ExclusionRow extends ComparedRow {
   readonly bytesPerEntry: number | null;
   /** Without contention. */
   readonly aloneFramesPerEntry: number | null;
-  /** The paper's formula and its value for this size, excluding retries and acknowledgements. */
-  readonly theory: { readonly formula: string; readonly frames: number | null };
   /** The time from request to entry, without contention. */
   readonly clientDelayMs: number | null;
   /** The time from one robot's exit to the next one's entry, under full load. */
@@ -64,8 +72,6 @@ export interface ExclusionRow extends ComparedRow {
   readonly outcomes: readonly Outcome[];
   /** Results while members keep crashing and restarting; null if not tried. */
   readonly churn: Churn | null;
-  /** The group size used for `outcomes` and `churn`. A weakness shows at any size. */
-  readonly struckRobots: number;
 }
 
 export interface Churn {
@@ -116,9 +122,5 @@ export interface ElectionRow extends ComparedRow {
   /** Includes the time to detect the crash. */
   readonly electionMs: number | null;
   readonly worstMs: number | null;
-  /** The paper's worst case. `frames` is null if there is no bound. */
-  readonly theory: { readonly formula: string; readonly frames: number | null };
   readonly outcomes: readonly ElectionOutcome[];
-  /** The group size used for `outcomes`. */
-  readonly struckRobots: number;
 }

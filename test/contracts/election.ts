@@ -66,7 +66,7 @@ export function electionContract(candidate: Candidate): void {
       const { frames } = group;
       pass(20);
       expect(reign.leader).toBe(leader);
-      expect(group.frames).toBe(frames);
+      expect(group.traffic.frames).toBe(frames);
     });
   });
 }

@@ -44,14 +44,8 @@ interface CompareCommand {
 
 export async function run(command: CompareCommand): Promise<void> {
   const { topic, profile: name = 'lan', report, pictures, json } = command;
-  if (topic === 'policies') {
-    (await import('./policies.ts')).run(command);
-    return;
-  }
-  if (topic !== undefined && topic !== 'elections') {
-    printExperiment(topic, command);
-    return;
-  }
+  if (topic === 'policies') return (await import('./policies.ts')).run(command);
+  if (topic !== undefined && topic !== 'elections') return printExperiment(topic, command);
   if (pictures !== undefined) {
     const { pictures: _, ...others } = command;
     const other = Object.entries(others).find(([, value]) => value !== undefined)?.[0];
@@ -59,8 +53,7 @@ export async function run(command: CompareCommand): Promise<void> {
       throw usageError(
         `--pictures cannot be combined with ${other === 'topic' ? topic : `--${other}`}: remove one of them`,
       );
-    await drawPictures(pictures);
-    return;
+    return await drawPictures(pictures);
   }
   // Fail now, not after minutes of measuring.
   if (report !== undefined) accessSync(dirname(report), constants.W_OK);
@@ -84,10 +77,7 @@ export async function run(command: CompareCommand): Promise<void> {
   if (report === undefined) return;
   const { renderComparison } = await import('../../sim/tour/report/index.ts');
   const page = renderComparison({
-    title:
-      topic === 'elections'
-        ? `Leader election algorithms (${name})`
-        : `Mutual exclusion algorithms (${name})`,
+    title: `${topic === 'elections' ? 'Leader election' : 'Mutual exclusion'} algorithms (${name})`,
     command: commandText(command),
     advice: advice.filter((sentence) => sentence !== null).join(' ') || null,
     text: PROFILES[name]
@@ -150,9 +140,8 @@ function printExperiment(topic: Topic, { json, topic: _, ...options }: CompareCo
     );
   const experiment = EXPERIMENTS.find(({ name }) => name === topic)!;
   const text = experiment.run(nodeCrypto);
-  process.stdout.write(
-    json ? `${JSON.stringify({ schemaVersion: 1, topic, text })}\n` : `${text}\n`,
-  );
+  if (json) printJson({ schemaVersion: 1, topic, text });
+  else process.stdout.write(`${text}\n`);
 }
 
 function print(json: boolean | undefined, text: string): void {

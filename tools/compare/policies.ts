@@ -5,6 +5,7 @@ import { comparePolicies, policyTable } from '../../sim/plan/compare.ts';
 import { plural } from '../../src/common/format.ts';
 import { MAX_ROBOTS } from '../../src/protocol/index.ts';
 import { EXIT, usageError } from '../cli/errors.ts';
+import { printJson } from '../cli/say.ts';
 import { progressOn } from '../sim/progress.ts';
 
 /** The options that apply to this topic. `run` rejects any other option of `roost compare`. */
@@ -34,11 +35,8 @@ export function run({ topic: _, seed = 1, robots = ROBOTS, json, ...others }: Po
   const comparison = comparePolicies(nodeCrypto, week, (done, all) => progress.show(done, all, 0));
   progress.end();
   const text = `One simulated week with ${robots} robots and ${plural(pads, 'pad')}. Waits are in minutes. "at work" (fleet average) and "worst robot" are the percentage of time spent working.\n\n${policyTable(comparison)}`;
-  process.stdout.write(
-    json
-      ? `${JSON.stringify({ schemaVersion: 1, topic: 'policies', robots, pads, seed, ...comparison })}\n`
-      : `${text}\n`,
-  );
+  if (json) printJson({ schemaVersion: 1, topic: 'policies', robots, pads, seed, ...comparison });
+  else process.stdout.write(`${text}\n`);
   const runs = [...comparison.rows, comparison.recommended];
   if (runs.some(({ failure }) => failure !== null)) process.exitCode = EXIT.promise;
 }

@@ -21,8 +21,13 @@ import {
   isFor,
 } from './frame.ts';
 import { ACKNOWLEDGEMENT, Link } from './link.ts';
-import type { AnyMessage, MessageObserver, Network, Process } from './network.ts';
-import { staggerAnswers } from './turns.ts';
+import {
+  type AnyMessage,
+  type MessageObserver,
+  type Network,
+  type Process,
+  staggerAnswers,
+} from './network.ts';
 
 /** The simulated environment of a group. */
 export interface World {
@@ -38,6 +43,16 @@ export interface World {
   /** Decides each frame's delivery outcome. */
   readonly decisions: DecisionSource;
   readonly observer?: MessageObserver;
+}
+
+/** What faults act on. Stations 0 .. robots - 1 are the robots, and the next one is the pad. */
+export interface Stations {
+  readonly air: Air;
+  crash(station: number): void;
+  /** Restarts a crashed station. Only its disk survives. */
+  start(station: number): void;
+  freeze(station: number): void;
+  thaw(station: number): void;
 }
 
 interface ProcessesOptions<Message extends AnyMessage, Made extends Process<Message>>
@@ -74,7 +89,9 @@ interface Station<Message extends AnyMessage, Made> {
   inbox: (() => void)[];
 }
 
-export class Processes<Message extends AnyMessage, Made extends Process<Message>> {
+export class Processes<Message extends AnyMessage, Made extends Process<Message>>
+  implements Stations
+{
   readonly air: Air;
   traffic = NO_TRAFFIC;
   private readonly options: ProcessesOptions<Message, Made>;

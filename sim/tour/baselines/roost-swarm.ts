@@ -13,7 +13,7 @@ import type { BodyOwner, SimulatedBody } from '../../world/body.ts';
 import { Swarm } from '../../world/swarm.ts';
 import type { SwarmOptions } from '../../world/swarm-options.ts';
 import type { MessageObserver } from './network.ts';
-import type { World } from './processes.ts';
+import type { Stations, World } from './processes.ts';
 
 /** A body that moves instantly and whose battery level is set from outside. */
 interface ScriptedBody extends SimulatedBody {
@@ -23,6 +23,7 @@ interface ScriptedBody extends SimulatedBody {
 interface RoostSwarm {
   /** No member has started yet. */
   readonly swarm: Swarm;
+  readonly stations: Stations;
   /** Sets a robot's battery level, which is initially full. */
   setBattery(robot: number, batteryPercent: number): void;
   /** Frames on the air per frame that a member sends: every frame goes to all members. */
@@ -72,6 +73,13 @@ export function roostSwarm(crypto: Crypto, world: World, guard: SwarmOptions['gu
   if (observer) watchMessages(swarm, observer);
   return {
     swarm,
+    stations: {
+      air: swarm.air,
+      crash: (station) => swarm.hosts[station]!.crash('compared', false),
+      start: (station) => swarm.hosts[station]!.start(),
+      freeze: (station) => swarm.hosts[station]!.freeze(),
+      thaw: (station) => swarm.hosts[station]!.thaw(),
+    },
     setBattery: (robot, percent) => bodies.get(swarm.hosts[robot]!.name)?.setBattery(percent),
     copies: medium === 'broadcast' ? 1 : swarm.hosts.length - 1,
   };

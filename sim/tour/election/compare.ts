@@ -4,9 +4,9 @@ import type { Candidate } from '../baselines/election/candidates.ts';
 import type { RingOrder } from '../baselines/election/watch.ts';
 import type { Comparison } from '../exclusion/compare.ts';
 import { FAULT_GROUP_SIZE } from '../exclusion/faults.ts';
-import type { Theory } from '../exclusion/theory.ts';
+import { both, type Formulas } from '../exclusion/theory.ts';
 import type { Medium } from '../names.ts';
-import type { ElectionRow } from '../rows.ts';
+import type { ElectionRow, Theory } from '../rows.ts';
 import type { RunSetup } from '../world.ts';
 import { type ElectionRun, startElectionRun, TIMEOUT_BEATS, worstOrder } from './election-run.ts';
 import { electionOutcomes } from './faults.ts';
@@ -94,22 +94,17 @@ export function successions(
 
 function succession({ reign, schedule, timing }: ElectionRun, leader: number): Succession | null {
   const crashedMs = schedule.nowMs;
-  const before = reign.group.frames;
+  const before = reign.group.traffic.frames;
   reign.crash(leader);
   reign.settle(crashedMs + TIMEOUT_BEATS * timing.beatMs);
   if (!reign.isAgreed) return null;
   const ms = schedule.nowMs - crashedMs;
   // Count the frames that are still in flight.
   schedule.run(schedule.nowMs + timing.slotMs);
-  return { frames: reign.group.frames - before, ms };
+  return { frames: reign.group.traffic.frames - before, ms };
 }
 
-type Formula = (robots: number) => Theory;
-
-const RING: Formula = (n) => ({ formula: '(N - 1) (N + 2) / 2', frames: ((n - 1) * (n + 2)) / 2 });
-const DICE: Formula = () => ({ formula: 'about N log N, no bound', frames: null });
-
-const FORMULAS: Readonly<Record<string, Readonly<Record<Medium, Formula>>>> = {
+const FORMULAS: Formulas = {
   // Each robot asks all above it, including the dead one, and answers all below. Then the winner
   // announces itself.
   Bully: {
@@ -117,8 +112,11 @@ const FORMULAS: Readonly<Record<string, Readonly<Record<Medium, Formula>>>> = {
     broadcast: (n) => ({ formula: 'N (N - 1) / 2 + 1', frames: (n * (n - 1)) / 2 + 1 }),
   },
   // In reverse order the ids travel 1, 2 .. N - 1 hops, and the winner's goes around once more.
-  'Chang-Roberts': { unicast: RING, broadcast: RING },
-  'Itai-Rodeh': { unicast: DICE, broadcast: DICE },
+  'Chang-Roberts': both((n) => ({
+    formula: '(N - 1) (N + 2) / 2',
+    frames: ((n - 1) * (n + 2)) / 2,
+  })),
+  'Itai-Rodeh': both(() => ({ formula: 'about N log N, no bound', frames: null })),
   Raft: {
     unicast: (n) => ({ formula: '3 N - 4 unless votes are split', frames: 3 * n - 4 }),
     broadcast: (n) => ({ formula: 'N unless votes are split', frames: n }),

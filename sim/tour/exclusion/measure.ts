@@ -17,18 +17,7 @@ const ALONE = 60;
 const TIMEOUT_FRAMES = 30_000;
 const MINUTE_MS = 60_000;
 
-type Busy = Pick<
-  ExclusionRow,
-  | 'framesPerEntry'
-  | 'bytesPerEntry'
-  | 'syncDelayMs'
-  | 'waitP50Ms'
-  | 'waitP99Ms'
-  | 'waitMaxMs'
-  | 'fairness'
-  | 'entriesPerMinute'
-  | 'channelShare'
->;
+type Busy = Record<keyof typeof NOTHING, number | null>;
 type Alone = Pick<ExclusionRow, 'aloneFramesPerEntry' | 'clientDelayMs'>;
 
 /** Full load: robots leave immediately, and request again as soon as the others could know. */
@@ -60,7 +49,7 @@ export function measureBusy(contender: Contender, setup: RunSetup): Busy {
   };
 }
 
-const NOTHING: Busy = {
+const NOTHING = {
   framesPerEntry: null,
   bytesPerEntry: null,
   syncDelayMs: null,
@@ -70,7 +59,7 @@ const NOTHING: Busy = {
   fairness: null,
   entriesPerMinute: null,
   channelShare: null,
-};
+} satisfies Partial<ExclusionRow>;
 
 /** No contention: one robot at a time requests the pad. */
 export function measureAlone(contender: Contender, setup: RunSetup): Alone {

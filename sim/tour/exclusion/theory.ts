@@ -6,17 +6,15 @@
 import { quorumOf } from '../baselines/exclusion/quorums.ts';
 import { parentOf } from '../baselines/exclusion/raymond.ts';
 import type { Medium } from '../names.ts';
-
-export interface Theory {
-  readonly formula: string;
-  readonly frames: number | null;
-}
+import type { Theory } from '../rows.ts';
 
 type Formula = (robots: number) => Theory;
+/** By algorithm. */
+export type Formulas = Readonly<Record<string, Readonly<Record<Medium, Formula>>>>;
 
 const quorumSize = (robots: number): number => quorumOf(0, robots).length;
 
-const FORMULAS: Readonly<Record<string, Readonly<Record<Medium, Formula>>>> = {
+const FORMULAS: Formulas = {
   centralised: both(() => ({ formula: '3', frames: 3 })),
   'token ring': both(() => ({ formula: '1 when all want', frames: 1 })),
   Lamport: {
@@ -42,7 +40,7 @@ const FORMULAS: Readonly<Record<string, Readonly<Record<Medium, Formula>>>> = {
   },
 };
 
-function both(formula: Formula): Readonly<Record<Medium, Formula>> {
+export function both(formula: Formula): Readonly<Record<Medium, Formula>> {
   return { unicast: formula, broadcast: formula };
 }
 

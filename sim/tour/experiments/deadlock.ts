@@ -11,8 +11,8 @@ import { columns } from '../../report/columns.ts';
 import { quantile } from '../../report/statistics.ts';
 import { RandomStream } from '../../world/random-stream.ts';
 import { Schedule } from '../../world/schedule.ts';
-import { timeText } from '../tables.ts';
-import { type Experiment, SEED } from './experiment.ts';
+import { timeText } from '../text.ts';
+import { SEED } from './world.ts';
 
 type Resource = 'corridor' | 'pad';
 
@@ -109,28 +109,25 @@ export function dayOf(rule: Rule, seed: number): Day {
 
 const DAYS = 100;
 
-export const deadlock: Experiment = {
-  name: 'deadlock',
-  run() {
-    const rows = (Object.keys(RULES) as Rule[]).map((rule) => {
-      const days = Array.from({ length: DAYS }, (_, day) => dayOf(rule, SEED + day));
-      const stuckMs = days.flatMap(({ stuckAtMs }) => stuckAtMs ?? []);
-      const waits = days.flatMap(({ jobs }) =>
-        jobs.map(({ askedMs, beganMs }) => (beganMs - askedMs) / MINUTE_MS),
-      );
-      return [
-        ...[rule, stuckMs.length, timeText(median(stuckMs)), waits.length / DAYS],
-        ...[0.5, 0.99].map((share) => quantile(waits, share)),
-      ];
-    });
-    const head = [
-      'acquisition',
-      'deadlocks',
-      'median time to deadlock',
-      'jobs/day',
-      'wait p50',
-      'p99',
+export function deadlock(): string {
+  const rows = (Object.keys(RULES) as Rule[]).map((rule) => {
+    const days = Array.from({ length: DAYS }, (_, day) => dayOf(rule, SEED + day));
+    const stuckMs = days.flatMap(({ stuckAtMs }) => stuckAtMs ?? []);
+    const waits = days.flatMap(({ jobs }) =>
+      jobs.map(({ askedMs, beganMs }) => (beganMs - askedMs) / MINUTE_MS),
+    );
+    return [
+      ...[rule, stuckMs.length, timeText(median(stuckMs)), waits.length / DAYS],
+      ...[0.5, 0.99].map((share) => quantile(waits, share)),
     ];
-    return `${ROBOTS} robots share a corridor and a pad for ${DAYS} simulated days. Waits are in minutes.\n\n${columns(head, rows)}`;
-  },
-};
+  });
+  const head = [
+    'acquisition',
+    'deadlocks',
+    'median time to deadlock',
+    'jobs/day',
+    'wait p50',
+    'p99',
+  ];
+  return `${ROBOTS} robots share a corridor and a pad for ${DAYS} simulated days. Waits are in minutes.\n\n${columns(head, rows)}`;
+}

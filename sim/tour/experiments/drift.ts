@@ -8,8 +8,7 @@ import { beliefMs } from '../../../src/protocol/index.ts';
 import type { Crypto } from '../../../src/wire/crypto.ts';
 import { columns } from '../../report/columns.ts';
 import { roostGroup } from '../baselines/exclusion/roost-group.ts';
-import { type Experiment, SEED } from './experiment.ts';
-import { worldOf } from './world.ts';
+import { SEED, worldOf } from './world.ts';
 
 interface Lease {
   /** Whole milliseconds: frames carry no fractions. */
@@ -64,25 +63,22 @@ export function overlapMs(
 const LEASES_MS = [2000, 15_000, 60_000];
 const RHOS = [1e-4, 1e-3, 1e-2];
 
-export const drift: Experiment = {
-  name: 'drift',
-  run(crypto) {
-    const rows = LEASES_MS.flatMap((leaseMs) =>
-      RHOS.map((rho) => {
-        const measuredMs = (believedDrift: number): number =>
-          overlapMs(crypto, SEED, { leaseMs, drift: rho, believedDrift });
-        const guardMs = leaseMs - beliefMs(leaseMs, rho);
-        return [leaseMs, rho, 2 * rho * leaseMs, guardMs, measuredMs(0), measuredMs(rho)];
-      }),
-    );
-    const head = [
-      'lease',
-      'rho',
-      '2 * rho * lease',
-      'guard time',
-      'overlap without guard',
-      'overlap with guard',
-    ];
-    return `Time that a robot relies on a lease after the pad has ended it, in milliseconds (a negative value is a margin):\n\n${columns(head, rows)}`;
-  },
-};
+export function drift(crypto: Crypto): string {
+  const rows = LEASES_MS.flatMap((leaseMs) =>
+    RHOS.map((rho) => {
+      const measuredMs = (believedDrift: number): number =>
+        overlapMs(crypto, SEED, { leaseMs, drift: rho, believedDrift });
+      const guardMs = leaseMs - beliefMs(leaseMs, rho);
+      return [leaseMs, rho, 2 * rho * leaseMs, guardMs, measuredMs(0), measuredMs(rho)];
+    }),
+  );
+  const head = [
+    'lease',
+    'rho',
+    '2 * rho * lease',
+    'guard time',
+    'overlap without guard',
+    'overlap with guard',
+  ];
+  return `Time that a robot relies on a lease after the pad has ended it, in milliseconds (a negative value is a margin):\n\n${columns(head, rows)}`;
+}

@@ -7,7 +7,7 @@ import { columns } from '../../report/columns.ts';
 import { RandomStream } from '../../world/random-stream.ts';
 import { Schedule } from '../../world/schedule.ts';
 import { ACKNOWLEDGEMENT, Link } from '../baselines/link.ts';
-import { type Experiment, SEED } from './experiment.ts';
+import { SEED } from './world.ts';
 
 const LOSSES = [0, 0.05, 0.1, 0.2, 0.3];
 const MESSAGES = 20_000;
@@ -54,21 +54,18 @@ export function repeatsAt(loss: number, seed: number): Repeats {
   return { untilHeard: untilHeard / MESSAGES, untilKnown: sent / MESSAGES };
 }
 
-export const loss: Experiment = {
-  name: 'loss',
-  run: () =>
-    columns(
-      [
-        'loss rate p',
-        'sends until received',
-        '1 / (1 - p)',
-        'sends until acknowledged',
-        '1 / (1 - p)^2',
-      ],
-      LOSSES.map((share) => {
-        const { untilHeard, untilKnown } = repeatsAt(share, SEED);
-        const sure = 1 / (1 - share);
-        return [`${100 * share} %`, untilHeard, sure, untilKnown, sure ** 2];
-      }),
-    ),
-};
+export function loss(): string {
+  const rows = LOSSES.map((share) => {
+    const { untilHeard, untilKnown } = repeatsAt(share, SEED);
+    const sure = 1 / (1 - share);
+    return [`${100 * share} %`, untilHeard, sure, untilKnown, sure ** 2];
+  });
+  const head = [
+    'loss rate p',
+    'sends until received',
+    '1 / (1 - p)',
+    'sends until acknowledged',
+    '1 / (1 - p)^2',
+  ];
+  return columns(head, rows);
+}

@@ -11,13 +11,11 @@ import type { Crypto } from '../../../src/wire/crypto.ts';
 import { LinkCuts } from '../../faults/cuts.ts';
 import { type Cell, columns } from '../../report/columns.ts';
 import { RandomStream } from '../../world/random-stream.ts';
-import { type Contender, contenders, roost } from '../baselines/exclusion/contenders.ts';
+import { type Contender, contenders, roost, textbook } from '../baselines/exclusion/contenders.ts';
 import type { ExclusionAlgorithm } from '../baselines/exclusion/exclusion.ts';
-import { textbookGroup } from '../baselines/exclusion/textbook-group.ts';
 import { ExclusionRun } from '../exclusion/exclusion-run.ts';
-import { timeText } from '../tables.ts';
-import { type Experiment, SEED } from './experiment.ts';
-import { worldOf } from './world.ts';
+import { timeText } from '../text.ts';
+import { SEED, worldOf } from './world.ts';
 
 export type Half = 'majority' | 'minority';
 
@@ -80,13 +78,11 @@ export function cutInTwo(
 
 export function baselines(crypto: Crypto): readonly Contender[] {
   const names = ['centralised', 'Suzuki-Kasami', 'Roost'];
-  const { name } = twoCoordinators;
+  const split = textbook(twoCoordinators);
   const both: Contender = {
-    name,
-    maxRobots: ROBOTS,
+    ...split,
     // On a reliable link, its heartbeats would block on unreachable robots.
-    make: (world, listener) =>
-      textbookGroup(twoCoordinators, { ...world, acknowledged: false }, listener),
+    make: (world, listener) => split.make({ ...world, acknowledged: false }, listener),
   };
   const guarded = { ...roost(crypto, { guard: 'robots' }), name: 'Roost, pad without controller' };
   return [both, ...contenders(crypto).filter((baseline) => names.includes(baseline.name)), guarded];
@@ -95,22 +91,19 @@ export function baselines(crypto: Crypto): readonly Contender[] {
 const CUTS = 3;
 const HALVES: readonly Half[] = ['majority', 'minority'];
 
-export const partitions: Experiment = {
-  name: 'partitions',
-  run(crypto) {
-    const rows = baselines(crypto).flatMap((baseline) => {
-      const [majority, minority] = HALVES.map((padIn) => summaryOf(baseline, padIn));
-      if (`${majority}` === `${minority}`) return [[baseline.name, 'either', ...majority!]];
-      return [
-        [baseline.name, 'majority', ...majority!],
-        [baseline.name, 'minority', ...minority!],
-      ];
-    });
-    const head = ['algorithm', 'pad side', ...HALVES, 'safe', 'recovery time'];
-    const halves = `${MAJORITY} and ${ROBOTS - MAJORITY} robots`;
-    return `Entries on each side during a ${timeText(CUT_MS)} partition into groups of ${halves}, with the pad and its occupant on one side:\n\n${columns(head, rows)}`;
-  },
-};
+export function partitions(crypto: Crypto): string {
+  const rows = baselines(crypto).flatMap((baseline) => {
+    const [majority, minority] = HALVES.map((padIn) => summaryOf(baseline, padIn));
+    if (`${majority}` === `${minority}`) return [[baseline.name, 'either', ...majority!]];
+    return [
+      [baseline.name, 'majority', ...majority!],
+      [baseline.name, 'minority', ...minority!],
+    ];
+  });
+  const head = ['algorithm', 'pad side', ...HALVES, 'safe', 'recovery time'];
+  const halves = `${MAJORITY} and ${ROBOTS - MAJORITY} robots`;
+  return `Entries on each side during a ${timeText(CUT_MS)} partition into groups of ${halves}, with the pad and its occupant on one side:\n\n${columns(head, rows)}`;
+}
 
 /** Summarizes several partitions: the median of visits, and the worst case of the rest. */
 function summaryOf(baseline: Contender, padIn: Half): Cell[] {

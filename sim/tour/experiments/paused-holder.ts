@@ -6,15 +6,43 @@
  * The fix is a fence: a number that increases with each lease, and a pad that refuses older ones
  * (Kleppmann 2016).
  */
+
 import type { Network, Process } from '../baselines/network.ts';
 import { Processes } from '../baselines/processes.ts';
-import {
-  Occupants,
-  type PauseResult,
-  type PauseScenario,
-  type StoryEvent,
-} from './pause-scenario.ts';
 import { worldOf } from './world.ts';
+
+export interface PauseScenario {
+  readonly seed: number;
+  readonly leaseMs: number;
+  /** How long the first robot is paused. */
+  readonly pauseMs: number;
+}
+
+export interface StoryEvent {
+  readonly atMs: number;
+  readonly text: string;
+}
+
+export interface PauseResult {
+  readonly story: readonly StoryEvent[];
+  /** The maximum number of robots on the pad at once. */
+  readonly together: number;
+}
+
+/** Tracks the robots on the pad. */
+export class Occupants {
+  together = 0;
+  private readonly inside = new Set<number>();
+
+  come(robot: number): void {
+    this.inside.add(robot);
+    this.together = Math.max(this.together, this.inside.size);
+  }
+
+  leave(robot: number): void {
+    this.inside.delete(robot);
+  }
+}
 
 type Message =
   | readonly ['lock']

@@ -10,7 +10,7 @@ import { majority } from '../../../src/protocol/index.ts';
 import { columns } from '../../report/columns.ts';
 import { RandomStream } from '../../world/random-stream.ts';
 import { quorumOf } from '../baselines/exclusion/quorums.ts';
-import { type Experiment, SEED } from './experiment.ts';
+import { SEED } from './world.ts';
 
 /** A quorum system. */
 interface Quorums {
@@ -56,30 +56,18 @@ const ROBOTS = [5, 7, 13, 31];
 const DOWN = [0.1, 0.3];
 const SAMPLES = 10_000;
 
-export const quorums: Experiment = {
-  name: 'quorums',
-  run() {
-    const kinds = [everybody, majorities, maekawas];
-    const rows = ROBOTS.flatMap((robots) => {
-      const made = kinds.map((make) => make(robots));
-      return DOWN.map((down) => [
-        ...[robots, 100 * down],
-        ...made.flatMap((kind) => [
-          kind.size,
-          100 * (1 - shareLeft(kind, robots, down, { seed: SEED, samples: SAMPLES })),
-        ]),
-      ]);
-    });
-    const head = [
-      'robots',
-      '% down',
-      'all',
-      '% blocked',
-      'majority',
-      '% blocked',
-      'Maekawa',
-      '% blocked',
-    ];
-    return `Quorum size of each system, and how often no quorum is available ("% blocked"):\n\n${columns(head, rows)}`;
-  },
-};
+export function quorums(): string {
+  const kinds = { all: everybody, majority: majorities, Maekawa: maekawas };
+  const rows = ROBOTS.flatMap((robots) => {
+    const made = Object.values(kinds).map((make) => make(robots));
+    return DOWN.map((down) => [
+      ...[robots, 100 * down],
+      ...made.flatMap((kind) => [
+        kind.size,
+        100 * (1 - shareLeft(kind, robots, down, { seed: SEED, samples: SAMPLES })),
+      ]),
+    ]);
+  });
+  const head = ['robots', '% down', ...Object.keys(kinds).flatMap((name) => [name, '% blocked'])];
+  return `Quorum size of each system, and how often no quorum is available ("% blocked"):\n\n${columns(head, rows)}`;
+}

@@ -15,7 +15,7 @@ import {
   INJECTED_FAULTS,
   type Verdict,
 } from '../rows.ts';
-import { timeText } from '../tables.ts';
+import { timeText } from '../text.ts';
 import { barsHtml, dataTableHtml, panelsHtml, tableHtml } from './charts.ts';
 import { ELECTION_METRICS, EXCLUSION_METRICS, type Metric } from './metrics.ts';
 

@@ -1,8 +1,10 @@
 /** The metrics that the report draws, one chart each. */
 import { threeDigits } from '../../report/columns.ts';
-import type { ElectionRow, ExclusionRow } from '../rows.ts';
-import { timeText } from '../tables.ts';
-import type { Scale } from './axis.ts';
+import type { ComparedRow, ElectionRow, ExclusionRow } from '../rows.ts';
+import { timeText } from '../text.ts';
+
+/** `time` is logarithmic in milliseconds, with ticks at familiar durations. */
+export type Scale = 'linear' | 'log' | 'time';
 
 interface Series<Row> {
   /** The line style: thick, thin, or dashed for the paper's formula. */
@@ -24,23 +26,18 @@ export interface Metric<Row> {
   readonly formula?: (row: Row) => string;
 }
 
-const own = <Row>(label: string, of: Series<Row>['of']): Series<Row> => ({
-  look: 'own',
-  label,
-  of,
-});
-const beside = <Row>(label: string, of: Series<Row>['of']): Series<Row> => ({
-  look: 'beside',
-  label,
-  of,
-});
+const inStyle =
+  (look: Series<unknown>['look']) =>
+  <Row>(label: string, of: Series<Row>['of']): Series<Row> => ({ look, label, of });
+const own = inStyle('own');
+const beside = inStyle('beside');
 /** The theoretical value from the paper. */
 const paper = {
   look: 'paper',
   label: 'Theory',
-  of: ({ theory }: ExclusionRow | ElectionRow) => theory.frames,
+  of: ({ theory }: ComparedRow) => theory.frames,
 } as const;
-const formula = ({ theory }: ExclusionRow | ElectionRow): string => theory.formula;
+const formula = ({ theory }: ComparedRow): string => theory.formula;
 
 const count = { scale: 'log', text: threeDigits } as const;
 const time = { scale: 'time', text: (ms: number) => `${timeText(ms)}` } as const;

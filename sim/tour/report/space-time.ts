@@ -2,9 +2,43 @@
  * Draws a space-time diagram (Lamport 1978, figure 1) with time running down: a line per station, a
  * labelled arrow per message, and bars for the stations' states.
  */
+
 import { readFileSync } from 'node:fs';
+import type { Span } from '../../../monitor/viewer/span.ts';
 import { escapeHtml, palette } from '../../report/document.ts';
-import type { Arrow, Bar, SpaceTime, Tone } from './story.ts';
+
+export interface Arrow {
+  /** The same for all copies of one message. */
+  readonly message: string;
+  readonly kind: string;
+  /** Indices into `stations`. */
+  readonly from: number;
+  readonly to: number;
+  readonly sentMs: number;
+  readonly heardMs: number;
+}
+
+export interface Bar {
+  readonly station: number;
+  readonly look: 'thick' | 'thin';
+  readonly fromMs: number;
+  readonly toMs: number;
+}
+
+export interface SpaceTime {
+  readonly title: string;
+  readonly stations: readonly string[];
+  readonly arrows: readonly Arrow[];
+  readonly bars: readonly Bar[];
+  readonly span: Span;
+  /** A message's typical latency, which sets the diagram's scale. */
+  readonly hopMs: number;
+  /** The legend's labels for bars and arrows. */
+  readonly labels: Readonly<Record<Bar['look'] | Tone, string>>;
+}
+
+/** Whether a message requests something, grants it, or only informs. */
+type Tone = 'asks' | 'allows' | 'tells';
 
 const WIDTH = 700;
 const MARGIN = 70;
@@ -84,10 +118,9 @@ function toneOf(kind: string): Tone {
 
 /** Whether this is the message's longest arrow on its side, which is drawn on top. */
 function isOutermost({ message, from, to }: Arrow, arrows: readonly Arrow[]): boolean {
-  const further = arrows.filter(
+  return !arrows.some(
     (other) => other.message === message && (to > from ? other.to > to : other.to < to),
   );
-  return further.length === 0;
 }
 
 function isParallel(one: Arrow, other: Arrow): boolean {
@@ -134,9 +167,7 @@ interface Sentence {
 
 /** Describes a space-time diagram in chronological sentences, for screen readers. */
 export function describeDiagram({ stations, arrows, bars, labels }: SpaceTime): string {
-  const copies = new Map<string, Arrow[]>();
-  for (const arrow of arrows)
-    copies.set(arrow.message, [...(copies.get(arrow.message) ?? []), arrow]);
+  const copies = Map.groupBy(arrows, ({ message }) => message);
   const sayings = [...copies.values()].map((all): Sentence => {
     const { kind, from, sentMs } = all[0]!;
     const receivers = all.map(({ to }) => stations[to]).join(' and ');

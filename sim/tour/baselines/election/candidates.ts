@@ -3,7 +3,6 @@ import { sum } from '../../../../src/common/sum.ts';
 import { MAX_ROBOTS, type MessageKind } from '../../../../src/protocol/index.ts';
 import type { Crypto } from '../../../../src/wire/crypto.ts';
 import { Tally } from '../../../run/tally.ts';
-import type { Host } from '../../../world/host.ts';
 import { frameMsOn, MAX_BASELINE_ROBOTS } from '../frame.ts';
 import type { AnyMessage, Network, Process } from '../network.ts';
 import { Processes } from '../processes.ts';
@@ -20,8 +19,7 @@ import type {
 } from './election.ts';
 import { itaiRodeh } from './itai-rodeh.ts';
 import { raft } from './raft.ts';
-import { Ring } from './ring.ts';
-import { ALIVE, TimeoutDetector } from './watch.ts';
+import { ALIVE, Ring, TimeoutDetector } from './watch.ts';
 
 export interface Candidate {
   readonly name: string;
@@ -40,16 +38,10 @@ export function textbook<Message extends AnyMessage>(
   };
 }
 
-const TEXTBOOKS: readonly Candidate[] = [
-  textbook(bully),
-  textbook(changRoberts),
-  textbook(itaiRodeh),
-  textbook(raft),
-];
-
 export function candidates(crypto: Crypto): readonly Candidate[] {
+  const textbooks = [textbook(bully), textbook(changRoberts), textbook(itaiRodeh), textbook(raft)];
   const make: Candidate['make'] = (world, listener) => roostElection(crypto, world, listener);
-  return [...TEXTBOOKS, { name: 'Roost', maxRobots: MAX_ROBOTS, make }];
+  return [...textbooks, { name: 'Roost', maxRobots: MAX_ROBOTS, make }];
 }
 
 const KINDS: readonly MessageKind[] = ['election', 'answer', 'claim', 'vote', 'coordinator'];
@@ -61,7 +53,7 @@ function roostElection(
   listener: LeaderListener,
 ): ElectionGroup {
   const { robots } = world;
-  const { swarm, copies } = roostSwarm(crypto, world, 'controller');
+  const { swarm, stations, copies } = roostSwarm(crypto, world, 'controller');
   const tally = new Tally(swarm);
   swarm.observers.push(tally, {
     onEvent({ index }, event) {
@@ -69,17 +61,11 @@ function roostElection(
     },
   });
   swarm.startAll(0);
-  const host = (robot: number): Host => swarm.hosts[robot]!;
   return {
-    air: swarm.air,
-    get frames() {
-      const sent = KINDS.map((kind) => tally.frames.get(kind) ?? 0);
-      return copies * sum(sent);
+    ...stations,
+    get traffic() {
+      return { frames: copies * sum(KINDS.map((kind) => tally.frames.get(kind) ?? 0)) };
     },
-    crash: (robot) => host(robot).crash('compared', false),
-    start: (robot) => host(robot).start(),
-    freeze: (robot) => host(robot).freeze(),
-    thaw: (robot) => host(robot).thaw(),
   };
 }
 
@@ -129,7 +115,7 @@ function textbookElection(
     };
   };
 
-  const processes = new Processes({
+  return new Processes({
     ...world,
     acknowledged: acknowledged && isRing,
     kinds: [...kinds, ALIVE],
@@ -137,14 +123,4 @@ function textbookElection(
     beat: beat ?? ALIVE,
     start: process,
   });
-  return {
-    air: processes.air,
-    get frames() {
-      return processes.traffic.frames;
-    },
-    crash: (robot) => processes.crash(robot),
-    start: (robot) => processes.start(robot),
-    freeze: (robot) => processes.freeze(robot),
-    thaw: (robot) => processes.thaw(robot),
-  };
 }

@@ -5,11 +5,10 @@
  * handlers are in `receive`.
  */
 import type { Timing } from '../../../../src/protocol/index.ts';
-import type { Air } from '../../../air/air.ts';
+import type { Traffic } from '../../../air/traffic.ts';
 import type { AnyMessage, Network, Process } from '../network.ts';
-import type { World } from '../processes.ts';
-import type { Ring } from './ring.ts';
-import type { RingOrder } from './watch.ts';
+import type { Stations, World } from '../processes.ts';
+import type { Ring, RingOrder } from './watch.ts';
 
 /** A robot's belief about the leader. */
 export interface Leadership {
@@ -70,16 +69,9 @@ export interface ElectionWorld extends World {
  * A common interface for a group that elects a leader, so that textbook algorithms and Roost get
  * the same measurements and faults.
  */
-export interface ElectionGroup {
-  /** Stations 0 .. robots - 1 are the robots, and the next one is the pad. */
-  readonly air: Air;
+export interface ElectionGroup extends Stations {
   /** Election frames so far. Heartbeats do not count, except one that announces a new leader. */
-  readonly frames: number;
-  crash(robot: number): void;
-  /** Restarts a crashed robot. Only its disk survives. */
-  start(robot: number): void;
-  freeze(robot: number): void;
-  thaw(robot: number): void;
+  readonly traffic: Pick<Traffic, 'frames'>;
 }
 
 /** Called as soon as a robot adopts a leader. */

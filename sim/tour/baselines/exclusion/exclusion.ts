@@ -5,9 +5,9 @@
  * handlers are in `receive`.
  */
 
-import type { Air } from '../../../air/air.ts';
 import type { Traffic } from '../../../air/traffic.ts';
 import type { AnyMessage, Network, Process } from '../network.ts';
+import type { Stations } from '../processes.ts';
 
 export interface Exclusion<Message extends AnyMessage> extends Process<Message> {
   /** Requests the pad. Not called again before `release`. */
@@ -23,7 +23,7 @@ export interface ExclusionAlgorithm<Message extends AnyMessage = AnyMessage> {
   readonly source: string;
   /** All its message kinds. */
   readonly kinds: readonly Message[0][];
-  /** Kinds that several robots answer. On a shared channel the answers are staggered (turns.ts). */
+  /** Kinds that several robots answer. On a shared channel the answers are staggered (network.ts). */
   readonly answered?: readonly Message[0][];
   /** Creates one robot's process, which calls `enter` when it gets the pad. */
   start(network: Network<Message>, enter: () => void): Exclusion<Message>;
@@ -45,9 +45,7 @@ export function isBefore(one: Timestamp, other: Timestamp): boolean {
  * A common interface for a group that shares one pad, so that textbook algorithms and Roost get the
  * same workloads, measurements and faults.
  */
-export interface ExclusionGroup {
-  /** Stations 0 .. robots - 1 are the robots, and the next one is the pad. */
-  readonly air: Air;
+export interface ExclusionGroup extends Stations {
   /** Frames sent for entries so far. */
   readonly traffic: Traffic;
   /** All other frames: heartbeats, renewals and elections. */
@@ -58,13 +56,8 @@ export interface ExclusionGroup {
   request(robot: number): void;
   /** The robot leaves the pad. */
   release(robot: number): void;
-  crash(station: number): void;
   /** A person reports that a crashed robot is out of the way. No textbook algorithm has this input. */
   reportMoved?(robot: number): void;
-  /** Restarts a crashed station. */
-  start(station: number): void;
-  freeze(station: number): void;
-  thaw(station: number): void;
 }
 
 /** Notified as soon as a robot's belief that it holds the pad changes. */

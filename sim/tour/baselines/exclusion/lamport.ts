@@ -6,8 +6,7 @@
  * 3 (N - 1) messages per entry. Requires FIFO links.
  */
 import { hear, START, tick } from '../../../run/lamport.ts';
-import type { ExclusionAlgorithm } from './exclusion.ts';
-import { isBefore, type Timestamp } from './exclusion.ts';
+import { type ExclusionAlgorithm, isBefore, type Timestamp } from './exclusion.ts';
 
 type Message =
   | readonly ['request', time: number]

@@ -6,8 +6,7 @@
  * if votes are recalled. Recalling prevents deadlock between robots that each hold some of the
  * votes.
  */
-import type { ExclusionAlgorithm } from './exclusion.ts';
-import { isBefore, type Timestamp } from './exclusion.ts';
+import { type ExclusionAlgorithm, isBefore, type Timestamp } from './exclusion.ts';
 import { quorumOf } from './quorums.ts';
 
 /** `time` identifies the request, because an INQUIRE may arrive after that has been served. */

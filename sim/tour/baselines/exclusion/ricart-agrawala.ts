@@ -6,8 +6,7 @@
  * frames without contention and three under full load, since one frame carries all deferred
  * replies.
  */
-import type { ExclusionAlgorithm } from './exclusion.ts';
-import { isBefore, type Timestamp } from './exclusion.ts';
+import { type ExclusionAlgorithm, isBefore, type Timestamp } from './exclusion.ts';
 
 type Message = readonly ['request', time: number] | readonly ['reply'];
 

@@ -1,10 +1,10 @@
 /** Roost as one of the compared mutual exclusion algorithms. */
 
-import type { TraceEvent } from '../../../../src/runtime/trace.ts';
 import type { Crypto } from '../../../../src/wire/crypto.ts';
 import type { Traffic } from '../../../air/traffic.ts';
 import { Tally } from '../../../run/tally.ts';
 import type { Host } from '../../../world/host.ts';
+import type { Observer } from '../../../world/observer.ts';
 import type { Swarm } from '../../../world/swarm.ts';
 import type { SwarmOptions } from '../../../world/swarm-options.ts';
 import type { World } from '../processes.ts';
@@ -26,11 +26,10 @@ export function roostGroup(
   listener: PadListener,
   { guard = 'controller', prepare = () => {} }: RoostOptions = {},
 ): ExclusionGroup {
-  const { swarm, setBattery, copies } = roostSwarm(crypto, world, guard);
+  const { swarm, stations, setBattery, copies } = roostSwarm(crypto, world, guard);
   const tally = new Tally(swarm);
-  const beliefs = new Beliefs(swarm, listener);
   let leader: number | null = null;
-  swarm.observers.push(tally, beliefs, {
+  swarm.observers.push(tally, beliefsOf(swarm, listener), {
     onEvent: (_, event) => {
       if (event.event === 'leader') leader = event.leader;
     },
@@ -42,9 +41,8 @@ export function roostGroup(
     bytes: copies * bytes,
     airMs: copies * airMs,
   });
-  const host = (station: number): Host => swarm.hosts[station]!;
   return {
-    air: swarm.air,
+    ...stations,
     get traffic() {
       return toEach(tally.forEntries);
     },
@@ -56,45 +54,29 @@ export function roostGroup(
     },
     request: (robot) => setBattery(robot, EMPTY),
     release: (robot) => setBattery(robot, FULL),
-    crash: (station) => host(station).crash('compared', false),
     reportMoved: (robot) =>
-      host(world.robots).command('release', undefined, { moved: host(robot).name }),
-    start: (station) => host(station).start(),
-    freeze: (station) => host(station).freeze(),
-    thaw: (station) => host(station).thaw(),
+      swarm.hosts[world.robots]!.command('release', undefined, { moved: swarm.hosts[robot]!.name }),
   };
 }
 
-/**
- * Tracks which robots believe that they hold the pad: from `enter` until `exit` or lease expiry.
- */
-class Beliefs {
-  private readonly swarm: Swarm;
-  private readonly listener: PadListener;
+/** Tracks which robots believe that they hold the pad: from `enter` until `exit` or lease expiry. */
+function beliefsOf({ schedule }: Swarm, listener: PadListener): Observer {
   /** By robot: when its lease ends, by its own clock. */
-  private readonly untilMs = new Map<number, number>();
-
-  constructor(swarm: Swarm, listener: PadListener) {
-    this.swarm = swarm;
-    this.listener = listener;
-  }
-
-  onEvent(host: Host, event: TraceEvent): void {
-    if (event.event === 'exit') this.end(host);
-    if (event.event !== 'enter' && event.event !== 'renew') return;
-    const { untilMs } = event;
-    this.untilMs.set(host.index, untilMs);
-    if (event.event === 'enter') this.listener.onEnter(host.index);
-    this.swarm.schedule.at(host.clock.trueMs(untilMs), () => {
-      if (this.untilMs.get(host.index) === untilMs) this.end(host);
-    });
-  }
-
-  onDown(host: Host): void {
-    this.end(host);
-  }
-
-  private end({ index }: Host): void {
-    if (this.untilMs.delete(index)) this.listener.onExit(index);
-  }
+  const endsMs = new Map<number, number>();
+  const end = ({ index }: Host): void => {
+    if (endsMs.delete(index)) listener.onExit(index);
+  };
+  return {
+    onDown: end,
+    onEvent(host, event) {
+      if (event.event === 'exit') end(host);
+      if (event.event !== 'enter' && event.event !== 'renew') return;
+      const { untilMs } = event;
+      endsMs.set(host.index, untilMs);
+      if (event.event === 'enter') listener.onEnter(host.index);
+      schedule.at(host.clock.trueMs(untilMs), () => {
+        if (endsMs.get(host.index) === untilMs) end(host);
+      });
+    },
+  };
 }

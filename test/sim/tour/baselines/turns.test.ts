@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest';
-import type { Network, Process } from '../../../../sim/tour/baselines/network.ts';
-import { staggerAnswers } from '../../../../sim/tour/baselines/turns.ts';
+import {
+  type Network,
+  type Process,
+  staggerAnswers,
+} from '../../../../sim/tour/baselines/network.ts';
 import { Schedule } from '../../../../sim/world/schedule.ts';
 
 type Message = readonly ['question' | 'answer' | 'news'];

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { electionText } from '../../../../sim/tour/election/text.ts';
 import { PROFILES } from '../../../../sim/tour/profiles.ts';
 import type { ElectionRow } from '../../../../sim/tour/rows.ts';
+import { electionText } from '../../../../sim/tour/text.ts';
 
 const row: ElectionRow = {
   algorithm: 'Bully',

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { adviceFor } from '../../../../sim/tour/exclusion/advice.ts';
 import { PROFILES } from '../../../../sim/tour/profiles.ts';
 import type { ExclusionRow, Outcome } from '../../../../sim/tour/rows.ts';
+import { adviceFor } from '../../../../sim/tour/text.ts';
 
 const fine: Outcome = { strike: 'loss', safe: true, live: true, recoveryMs: 5 };
 

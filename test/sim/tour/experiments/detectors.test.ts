@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { nodeCrypto } from '../../../../firmware/platform/crypto.ts';
-import { bullies, voted } from '../../../../sim/tour/experiments/deaf-link.ts';
-import { watch } from '../../../../sim/tour/experiments/suspicions.ts';
+import { bullies, voted, watch } from '../../../../sim/tour/experiments/detectors.ts';
 import { sampled } from '../../../support/campaign.ts';
 
 sampled(describe).each([1, 2, 3])('seed %i', (seed) => {

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { nodeCrypto } from '../../../../firmware/platform/crypto.ts';
 import { describeEvent } from '../../../../monitor/viewer/describe-event.ts';
-import { runLateAdmission } from '../../../../sim/tour/experiments/late-admission.ts';
-import type {
-  PauseResult,
-  PauseScenario,
-} from '../../../../sim/tour/experiments/pause-scenario.ts';
-import { runPausedHolder } from '../../../../sim/tour/experiments/paused-holder.ts';
+import { runLateAdmission } from '../../../../sim/tour/experiments/leases.ts';
+import {
+  type PauseResult,
+  type PauseScenario,
+  runPausedHolder,
+} from '../../../../sim/tour/experiments/paused-holder.ts';
 import { RandomStream } from '../../../../sim/world/random-stream.ts';
 import { record } from '../../../firmware/telemetry/gateway/reports/stage.ts';
 

@@ -3,9 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { nodeCrypto } from '../../../../firmware/platform/crypto.ts';
 import { candidates } from '../../../../sim/tour/baselines/election/candidates.ts';
 import { contenders } from '../../../../sim/tour/baselines/exclusion/contenders.ts';
-import { recordHandOver } from '../../../../sim/tour/report/hand-over.ts';
+import { recordElection, recordHandOver } from '../../../../sim/tour/report/pictures.ts';
 import { describeDiagram } from '../../../../sim/tour/report/space-time.ts';
-import { recordElection } from '../../../../sim/tour/report/succession.ts';
 import { story } from './story.ts';
 
 describe.each(contenders(nodeCrypto))('$name', (contender) => {

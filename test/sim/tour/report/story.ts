@@ -1,5 +1,5 @@
 /** A small space-time diagram whose texts need escaping. */
-import type { SpaceTime } from '../../../../sim/tour/report/story.ts';
+import type { SpaceTime } from '../../../../sim/tour/report/space-time.ts';
 
 export const story: SpaceTime = {
   title: '<b>&"',

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { bully } from '../../../../../sim/tour/baselines/election/bully.ts';
 import { textbook } from '../../../../../sim/tour/baselines/election/candidates.ts';
-import { Ring } from '../../../../../sim/tour/baselines/election/ring.ts';
+import { Ring } from '../../../../../sim/tour/baselines/election/watch.ts';
 import { successions } from '../../../../../sim/tour/election/compare.ts';
 import { worstOrder } from '../../../../../sim/tour/election/election-run.ts';
 import { LAN_TIMING } from '../../../../../src/radio/timing.ts';
