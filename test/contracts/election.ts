@@ -63,7 +63,7 @@ export function electionContract(candidate: Candidate): void {
       const { reign, pass } = startElectionRun(candidate, setupWith());
       pass(20);
       const { leader, group } = reign;
-      const { frames } = group;
+      const { frames } = group.traffic;
       pass(20);
       expect(reign.leader).toBe(leader);
       expect(group.traffic.frames).toBe(frames);

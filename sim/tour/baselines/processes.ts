@@ -76,14 +76,12 @@ const MAX_INBOX = 1000;
  */
 const TRIES = 12;
 
-interface Station<Message extends AnyMessage, Made> {
+interface Station<Message extends AnyMessage> {
   readonly self: number;
   boot: number;
   sequence: number;
   /** Null while the station is down. */
   process: Process<Message> | null;
-  /** `process` with its full type, if the station is a robot. */
-  robot: Made | null;
   link: Link | null;
   frozen: boolean;
   inbox: (() => void)[];
@@ -95,7 +93,7 @@ export class Processes<Message extends AnyMessage, Made extends Process<Message>
   readonly air: Air;
   traffic = NO_TRAFFIC;
   private readonly options: ProcessesOptions<Message, Made>;
-  private readonly stations: readonly Station<Message, Made>[];
+  private readonly stations: readonly Station<Message>[];
   private readonly random: RandomStream;
   private readonly frameMs: number;
   /** The kind number of heartbeats; null if there are none. */
@@ -114,7 +112,6 @@ export class Processes<Message extends AnyMessage, Made extends Process<Message>
       boot: 0,
       sequence: 0,
       process: null,
-      robot: null,
       link: null,
       frozen: false,
       inbox: [],
@@ -139,7 +136,7 @@ export class Processes<Message extends AnyMessage, Made extends Process<Message>
 
   /** The process of a robot; null while it is down. */
   robot(robot: number): Made | null {
-    return this.stations[robot]!.robot;
+    return this.stations[robot]!.process as Made | null;
   }
 
   /** Runs an action at a station: now, after its thaw if it is frozen, or never if it is down. */
@@ -159,18 +156,15 @@ export class Processes<Message extends AnyMessage, Made extends Process<Message>
     station.sequence = 0;
     station.link = this.options.acknowledged ? this.linkOf(station) : null;
     const network = this.networkOf(station);
-    if (number < robots) {
-      const takesTurns = answered && radio.medium === 'shared';
-      station.robot = takesTurns
-        ? staggerAnswers(network, this.frameMs, answered, start)
-        : start(network);
-      station.process = station.robot;
-    } else station.process = startPad?.(network) ?? null;
+    if (number >= robots) station.process = startPad?.(network) ?? null;
+    else if (answered && radio.medium === 'shared')
+      station.process = staggerAnswers(network, this.frameMs, answered, start);
+    else station.process = start(network);
   }
 
   crash(number: number): void {
     const station = this.stations[number]!;
-    Object.assign(station, { process: null, robot: null, link: null, frozen: false, inbox: [] });
+    Object.assign(station, { process: null, link: null, frozen: false, inbox: [] });
     this.air.stationDown(number);
   }
 
@@ -186,7 +180,7 @@ export class Processes<Message extends AnyMessage, Made extends Process<Message>
     for (const what of inbox) if (station.boot === boot) this.act(number, what);
   }
 
-  private networkOf(station: Station<Message, Made>): Network<Message> {
+  private networkOf(station: Station<Message>): Network<Message> {
     const { robots, kinds } = this.options;
     const { self, boot } = station;
     return {
@@ -207,14 +201,14 @@ export class Processes<Message extends AnyMessage, Made extends Process<Message>
     };
   }
 
-  private later(station: Station<Message, Made>, delayMs: number, act: () => void): void {
+  private later(station: Station<Message>, delayMs: number, act: () => void): void {
     const { boot } = station;
     this.options.schedule.after(delayMs, () => {
       if (station.boot === boot) this.act(station.self, act);
     });
   }
 
-  private linkOf(station: Station<Message, Made>): Link {
+  private linkOf(station: Station<Message>): Link {
     const { robots, timing } = this.options;
     return new Link({
       self: station.self,
@@ -230,7 +224,7 @@ export class Processes<Message extends AnyMessage, Made extends Process<Message>
   }
 
   private send(
-    station: Station<Message, Made>,
+    station: Station<Message>,
     to: readonly number[],
     kind: number,
     parts: readonly unknown[],
@@ -246,7 +240,7 @@ export class Processes<Message extends AnyMessage, Made extends Process<Message>
   }
 
   private put(
-    station: Station<Message, Made>,
+    station: Station<Message>,
     to: readonly number[],
     kind: number,
     parts: readonly unknown[],
@@ -262,7 +256,7 @@ export class Processes<Message extends AnyMessage, Made extends Process<Message>
     this.air.send(self, frame);
   }
 
-  private hear(station: Station<Message, Made>, bytes: Uint8Array): void {
+  private hear(station: Station<Message>, bytes: Uint8Array): void {
     if (bytes !== this.opened?.bytes) this.opened = { bytes, letter: decodeFrame(bytes) };
     const { letter } = this.opened;
     const { observer, robots } = this.options;
@@ -278,7 +272,7 @@ export class Processes<Message extends AnyMessage, Made extends Process<Message>
     return kind === ACKNOWLEDGEMENT ? 'acknowledgement' : this.options.kinds[kind - 1]!;
   }
 
-  private deliver(station: Station<Message, Made>, { from, kind, parts }: DecodedFrame): void {
+  private deliver(station: Station<Message>, { from, kind, parts }: DecodedFrame): void {
     if (kind === ACKNOWLEDGEMENT) return;
     const message = [this.nameOf(kind), ...parts] as unknown as Message;
     station.process!.receive(from, message);

@@ -2,9 +2,8 @@
 import { median } from '../../../src/common/median.ts';
 import type { Candidate } from '../baselines/election/candidates.ts';
 import type { RingOrder } from '../baselines/election/watch.ts';
-import type { Comparison } from '../exclusion/compare.ts';
+import { both, type Comparison, type Formulas } from '../exclusion/compare.ts';
 import { FAULT_GROUP_SIZE } from '../exclusion/faults.ts';
-import { both, type Formulas } from '../exclusion/theory.ts';
 import type { Medium } from '../names.ts';
 import type { ElectionRow, Theory } from '../rows.ts';
 import type { RunSetup } from '../world.ts';
