@@ -6,22 +6,19 @@ import { markerOf } from '../../monitor/viewer/markers.ts';
 import type {
   ArrivalColumns,
   DeliveryOutcome,
-  EventColumns,
   FrameColumns,
   Model,
-  Violation,
 } from '../../monitor/viewer/model.ts';
 import type { Span } from '../../monitor/viewer/span.ts';
 import { StringTable } from '../../monitor/viewer/string-table.ts';
 import type { TraceRecord } from '../../src/runtime/trace.ts';
 import { withNamedFields } from '../replay/older-messages.ts';
 import { describeMessage } from './describe-message.ts';
-import { timesOf } from './faults.ts';
 import { type Arrival, type FrameTable, framesOf } from './frames.ts';
 import type { DiagramInput } from './input.ts';
 import { type RunSpans, spansOf } from './lanes.ts';
-import type { Clash } from './occupancy.ts';
 import { type Participants, participantsOf } from './participants.ts';
+import { type Clash, timesOf } from './spans.ts';
 import { type Line, type Transcript, transcriptOf } from './transcript.ts';
 
 /** The model, and the data for the text around the diagram. */
@@ -46,12 +43,8 @@ export function buildModel(input: DiagramInput): BuiltReport {
     ...frameColumns(table, participants, strings),
     ...eventColumns(transcript, strings),
   };
-  const violationLineAt = (atMs: number): Violation['line'] => {
-    const last = records.findLastIndex(
-      ({ mono }, record) => mono <= atMs && transcript.lineOf[record]! >= 0,
-    );
-    return transcript.lineOf[last] ?? -1;
-  };
+  const lineAt = (atMs: number): number =>
+    lineOf(records.findLastIndex(({ mono }, record) => mono <= atMs && lineOf(record) >= 0));
   const focus = focusOf({
     whole,
     failure,
@@ -70,7 +63,7 @@ export function buildModel(input: DiagramInput): BuiltReport {
           {
             name: failure.promise,
             atMs: exact(failure.atMs),
-            line: violationLineAt(failure.atMs),
+            line: lineAt(failure.atMs),
             focus,
           },
         ]
@@ -78,11 +71,7 @@ export function buildModel(input: DiagramInput): BuiltReport {
     members: participants.members.map((id) => ({ id, robot: robots.includes(id) })),
     lanes: spans.lanes.map((lane) => ({ ...lane, bars: lane.bars.map(roundedBar) })),
     memberBars: spans.memberBars.map(roundedBar),
-    batteries: [...batteriesOf(records)].map(([robot, points]) => ({
-      member: participants.indexOf(robot),
-      atMs: points.map(({ atMs }) => exact(atMs)),
-      percent: points.map(({ percent }) => exact(percent)),
-    })),
+    batteries: batteriesOf(records, participants),
     ...columns,
     words: strings.list,
     lines: transcript.lines.map(lineNumber),
@@ -165,34 +154,28 @@ function eventColumns(
   strings: StringTable,
 ): Pick<Model, 'happenings' | 'sorts'> {
   const sorts = new StringTable();
-  const lists: EventColumns = {
-    atMs: events.map(({ atMs }) => exact(atMs)),
-    member: events.map(({ member }) => member),
-    sort: events.map(({ sort }) => sorts.indexOf(sort)),
-    words: events.map((event) => strings.indexOf(event.text)),
-  };
   return {
-    happenings: lists,
+    happenings: {
+      atMs: events.map(({ atMs }) => exact(atMs)),
+      member: events.map(({ member }) => member),
+      sort: events.map(({ sort }) => sorts.indexOf(sort)),
+      words: events.map((event) => strings.indexOf(event.text)),
+    },
     sorts: sorts.list.map((name) => ({ name, sign: markerOf(name) })),
   };
-}
-
-interface BatteryPoint {
-  readonly atMs: number;
-  /** 0..100. */
-  readonly percent: number;
 }
 
 /** Battery levels by robot, in order of time, from the simulator's samples and robots' reports. */
 function batteriesOf(
   records: readonly TraceRecord[],
-): ReadonlyMap<string, readonly BatteryPoint[]> {
-  const lines = new Map<string, BatteryPoint[]>();
+  { indexOf }: Participants,
+): Model['batteries'] {
+  const lines = new Map<string, { atMs: number[]; percent: number[] }>();
   const add = (robot: string | null, atMs: number, percent: number | null): void => {
     if (robot === null || percent === null) return;
-    const line = lines.get(robot) ?? [];
-    lines.set(robot, line);
-    line.push({ atMs, percent });
+    const line = lines.getOrInsert(robot, { atMs: [], percent: [] });
+    line.atMs.push(exact(atMs));
+    line.percent.push(exact(percent));
   };
   for (const record of records) {
     const { mono: atMs, from, event } = record;
@@ -200,7 +183,7 @@ function batteriesOf(
       add(textOf(record, 'robot'), atMs, numberOf(record, 'percent'));
     else if (from !== WORLD && event === 'body') add(from, atMs, numberOf(record, 'battery'));
   }
-  return lines;
+  return [...lines].map(([robot, line]) => ({ member: indexOf(robot), ...line }));
 }
 
 interface Evidence {

@@ -18,24 +18,23 @@ import type { Participants } from './participants.ts';
 export function describeMessage(message: Message, participants: Participants): string {
   const pad = 'pad' in message ? (participants.pads[message.pad] ?? `pad ${message.pad}`) : '';
   const fence = 'fence' in message ? formatFence(message.fence) : '';
+  const names = (members: readonly number[]): string =>
+    members.length === 0 ? 'no member' : members.map(participants.nameOf).join(', ');
   switch (message.kind) {
     case 'hello':
       return message.offPad ? 'after starting, not on a pad' : 'after starting';
     case 'welcome':
-      return `to ${names(
-        message.answers.map(({ to }) => to),
-        participants,
-      )}${describeLeaseReport(message.leases, participants)}`;
+      return `to ${names(message.answers.map(({ to }) => to))}${describeLeaseReport(message.leases, participants)}`;
     case 'request':
       return `for ${pad}, number ${message.n}, ${formatUrgency(message.urgency)}, known epoch ${message.epoch}`;
-    case 'token':
-      return `of ${pad} to ${participants.nameOf(message.to)}, fencing token ${fence}${describeIssuer(message.fence)}${released(message.released)}${describeQueue(
-        message.queue.map(({ robot }) => robot),
-        participants,
-      )}`;
+    case 'token': {
+      const queue = message.queue.map(({ robot }) => robot);
+      const issuer = isControllerFence(message.fence) ? ', issued by its controller' : '';
+      return `of ${pad} to ${participants.nameOf(message.to)}, fencing token ${fence}${issuer}${released(message.released)}${queue.length === 0 ? '' : `, queue: ${names(queue)}`}`;
+    }
     case 'hold':
       return `the token of ${pad}, fencing token ${fence}${
-        message.asking.length > 0 ? `, requested by ${names(message.asking, participants)}` : ''
+        message.asking.length > 0 ? `, requested by ${names(message.asking)}` : ''
       }`;
     case 'passed':
       return `the token of ${pad}, newest fencing token ${fence}`;
@@ -93,7 +92,7 @@ export function describeMessage(message: Message, participants: Participants): s
     case 'resting':
       return message.isResting ? 'rests without having made way' : 'has moved on';
     case 'moved':
-      return `a person has moved ${names([message.robot], participants)} off ${participants.pads[message.left] ?? 'a new pad'}`;
+      return `a person has moved ${participants.nameOf(message.robot)} off ${participants.pads[message.left] ?? 'a new pad'}`;
     case 'whereabouts':
       return `answers that statement: ${message.answer}`;
     case 'mandate':
@@ -103,7 +102,7 @@ export function describeMessage(message: Message, participants: Participants): s
     case 'waiting':
       return `waits for ${message.pads.map((one) => participants.pads[one] ?? 'a new pad').join(' or ') || 'no pad'}`;
     case 'docking':
-      return `${names([message.robot], participants)} ${message.hasLeft ? 'has left' : 'may still be on'} ${pad}`;
+      return `${participants.nameOf(message.robot)} ${message.hasLeft ? 'has left' : 'may still be on'} ${pad}`;
     case 'present': {
       if (message.pads.length === 0) return 'not on a pad';
       const known = message.pads.flatMap((pad) => participants.pads[pad] ?? []);
@@ -132,10 +131,6 @@ function describeLeaseReport(leases: LeaseReport | undefined, participants: Part
   return `, may hold a lease for ${leases.pads.map((pad) => participants.pads[pad]).join(', ')}`;
 }
 
-function describeIssuer(fence: Fence): string {
-  return isControllerFence(fence) ? ', issued by its controller' : '';
-}
-
 function describeAttempt({ attempt, isDocked, use }: Attempt): string {
   const notes = [...(isDocked ? ['docked'] : []), ...(use ? [use] : [])];
   return `attempt ${attempt}${notes.length > 0 ? ` (${notes.join(', ')})` : ''}`;
@@ -150,14 +145,4 @@ function formatDuration(ms: number): string {
 
 function released(fence: Fence | null): string {
   return fence === null ? '' : `, released ${formatFence(fence)}`;
-}
-
-function names(members: readonly number[], participants: Participants): string {
-  return members.length === 0
-    ? 'no member'
-    : members.map((member) => participants.nameOf(member)).join(', ');
-}
-
-function describeQueue(queue: readonly number[], participants: Participants): string {
-  return queue.length === 0 ? '' : `, queue: ${names(queue, participants)}`;
 }

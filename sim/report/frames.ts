@@ -64,12 +64,8 @@ export function framesOf(records: readonly TraceRecord[]): FrameTable {
     const kind = textOf(record, 'kind') ?? message?.kind ?? 'unknown';
     const bytes = numberOf(record, 'bytes') ?? 0;
     frames.push({ name, sender, kind, bytes, message, sentMs: record.mono, seenSent });
-    named.set(name, [...(named.get(name) ?? []), frames.length - 1]);
+    named.getOrInsert(name, []).push(frames.length - 1);
     return frames.length - 1;
-  };
-  const arrive = (index: number, arrival: Arrival): void => {
-    arrivals.push(arrival);
-    refs.set(index, { is: 'arrival', arrival: arrivals.length - 1 });
   };
 
   records.forEach((record, index) => {
@@ -77,27 +73,21 @@ export function framesOf(records: readonly TraceRecord[]): FrameTable {
     const name = textOf(record, 'frame');
     if (name === null) return;
     const reason = textOf(record, 'reason') ?? '';
+    const arrive = (to: string | null, group: OutcomeGroup, reason: string): void => {
+      arrivals.push({ frame: frameOf(name, record), to, atMs, group, reason });
+      refs.set(index, { is: 'arrival', arrival: arrivals.length - 1 });
+    };
     if (event === 'tx') {
       // By a receiver's clock, the frame may have arrived already.
       const known = frames[named.get(name)?.at(-1) ?? -1];
       if (known && !known.seenSent && isSame(known.message, record.message)) return;
       refs.set(index, { is: 'frame', frame: add(name, record.from, record, true) });
-    } else if (event === 'rx' || event === 'drop') {
-      const group = event === 'rx' ? 'heard' : 'refused';
-      const frame = frameOf(name, record);
-      arrive(index, {
-        frame,
-        to: record.from,
-        atMs,
-        group,
-        reason: group === 'heard' ? '' : reason,
-      });
-    } else if (isOfWorld(record, 'lost')) {
-      const frame = frameOf(name, record);
+    } else if (event === 'rx') arrive(record.from, 'heard', '');
+    else if (event === 'drop') arrive(record.from, 'refused', reason);
+    else if (isOfWorld(record, 'lost')) {
       // The trace says `all` for a frame that never left its sender.
       const receiver = textOf(record, 'to');
-      const to = receiver === 'all' ? null : receiver;
-      arrive(index, { frame, to, atMs, group: 'lost', reason });
+      arrive(receiver === 'all' ? null : receiver, 'lost', reason);
     }
   });
   return { frames, arrivals, refs };

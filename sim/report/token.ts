@@ -12,36 +12,33 @@ import {
   textsOf,
   WORLD,
 } from '../../monitor/viewer/fields.ts';
-import type { Span } from '../../monitor/viewer/span.ts';
 import { type Hold, isControllerFence } from '../../src/protocol/index.ts';
 import type { TraceRecord } from '../../src/runtime/trace.ts';
 import { type WaitEvent, WaitTracker } from '../run/waits.ts';
 import type { Participants } from './participants.ts';
+import type { TracedSpan } from './spans.ts';
 
-interface TokenStep extends Span {
+interface TokenStep extends TracedSpan {
   readonly pad: string;
   readonly holder: string;
   readonly fence: string;
   /** In the order in which they will be served. */
   readonly queue: readonly string[];
-  readonly record: number;
 }
 
 /** A robot's position in the queue of one pad. The holder has position 0. */
-interface QueuePosition extends Span {
+interface QueuePosition extends TracedSpan {
   readonly pad: string;
   readonly robot: string;
   readonly position: number;
   readonly fence: string;
-  readonly record: number;
 }
 
 /** A span in which a robot has requested a pad and not yet entered. */
-export interface WaitSpan extends Span {
+interface WaitSpan extends TracedSpan {
   readonly pad: string;
   readonly robot: string;
   readonly served: boolean;
-  readonly record: number;
 }
 
 interface TokenUpdate extends Omit<TokenStep, 'toMs'> {
@@ -109,24 +106,13 @@ function generationOf(record: TraceRecord): number {
 /** Merges consecutive steps in which a robot keeps its position. */
 export function queuePositionsOf(steps: readonly TokenStep[]): readonly QueuePosition[] {
   return [...Map.groupBy(steps, (step) => step.pad).values()].flatMap((ofPad) => {
-    const positions: (Omit<QueuePosition, 'toMs'> & { toMs: number })[] = [];
-    let line: typeof positions = [];
+    const positions: QueuePosition[] = [];
+    let line: QueuePosition[] = [];
     for (const { pad, holder, queue, fence, fromMs, toMs, record } of ofPad) {
       line = [holder, ...queue].map((robot, position) => {
         const kept = line[position];
-        if (kept?.robot === robot) {
-          kept.toMs = toMs;
-          return kept;
-        }
-        const taken: (typeof positions)[number] = {
-          pad,
-          robot,
-          position,
-          fence,
-          fromMs,
-          toMs,
-          record,
-        };
+        if (kept?.robot === robot) return Object.assign(kept, { toMs });
+        const taken = { pad, robot, position, fence, fromMs, toMs, record };
         positions.push(taken);
         return taken;
       });

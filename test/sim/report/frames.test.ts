@@ -8,7 +8,7 @@ import { describeMessage } from '../../../sim/report/describe-message.ts';
 import { framesOf } from '../../../sim/report/frames.ts';
 import { KeptRecords } from '../../../sim/report/kept.ts';
 import { participantsOf } from '../../../sim/report/participants.ts';
-import { lastBefore, mainEvents } from '../../../sim/report/story.ts';
+import { lastBefore, mainEvents } from '../../../sim/report/transcript.ts';
 import type { Message, MessageKind } from '../../../src/protocol/index.ts';
 import type { TraceRecord } from '../../../src/runtime/trace.ts';
 import { brokenInput, brokenRecords, fence, PADS, ROBOTS, rhythm, TraceWriter } from './sample.ts';

@@ -4,7 +4,7 @@
  */
 
 import { outcomeFigures } from '../../../sim/campaign/outcomes.ts';
-import type { ReportInput } from '../../../sim/report/report.ts';
+import type { ReportInput } from '../../../sim/report/input.ts';
 import type { Message } from '../../../src/protocol/index.ts';
 import { receivedWord } from '../../../src/runtime/received.ts';
 import type { TraceRecord } from '../../../src/runtime/trace.ts';

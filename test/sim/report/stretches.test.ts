@@ -1,11 +1,16 @@
 /** What lasts: lives, beliefs, leases, epochs, tokens, waits and faults, each from its records. */
 import { describe, expect, test } from 'vitest';
-import { downtimesOf } from '../../../sim/report/downtime.ts';
-import { faultsOf } from '../../../sim/report/faults.ts';
-import { epochsOf, leadershipsOf } from '../../../sim/report/lanes.ts';
-import { grantsOf, leasesOf } from '../../../sim/report/leases.ts';
-import { beliefsOf, clashesOf } from '../../../sim/report/occupancy.ts';
 import { participantsOf } from '../../../sim/report/participants.ts';
+import {
+  beliefsOf,
+  clashesOf,
+  downtimesOf,
+  epochsOf,
+  faultsOf,
+  grantsOf,
+  leadershipsOf,
+  leasesOf,
+} from '../../../sim/report/spans.ts';
 import { queuePositionsOf, tokenStepsOf, waitsOf } from '../../../sim/report/token.ts';
 import { brokenRecords, fence, fenced, PADS, ROBOTS, TraceWriter } from './sample.ts';
 
