@@ -1,4 +1,7 @@
-/** Reads the numbers, flags and timestamps in a log's cells. An unreadable number or flag is NaN. */
+/**
+ * Reads a log's cells: numbers, flags, timestamps, and the names in its header. An unreadable number
+ * or flag is NaN.
+ */
 
 const NUMBER = /^([-+]?(?:\d[\d.,']*|[.,]\d+)(?:e[-+]?\d+)?) ?(%|[a-zµ]{1,7})?$/i;
 const MAX_QUOTED_CHARACTERS = 40;
@@ -52,7 +55,7 @@ const CLOCK =
 const COMPACT = /^(20\d\d)-?([01]\d)-?([0-3]\d)[T_ -]?([0-2]\d)[-.]?(\d\d)[-.]?(\d\d)(\.\d+)?Z?$/;
 const MONTHS = 'jan feb mar apr may jun jul aug sep oct nov dec'.split(' ');
 
-export interface Timestamp {
+interface Timestamp {
   /** The text around the time of day. */
   readonly date: string;
   readonly seconds: number;
@@ -100,4 +103,36 @@ export function isDate(cell: string): boolean {
   return /^(\d{1,4}[-./ ](\d\d?|[a-z]{3,9})[-./ ]\d{1,4}|[a-z]{3,9} \d\d?,? \d{4}|20\d\d[01]\d[0-3]\d)$/i.test(
     cell,
   );
+}
+
+/** `level` is a percentage or a voltage. The first pattern that matches a whole word applies. */
+// biome-ignore format: one meaning per line is easier to compare.
+const MEANINGS = [
+  ['other', 'temp\\w*ur[ea]?|temp|°c|cpu|mem|memory|disk|rssi|wifi|signal|humidity|health|soh|m?[aw]h|m?w|design|speed|nanosec|nsecs?|step time|time (to|left|remaining)|remaining time'],
+  ['percent', '%|percent(age)?|perc|pct|soc|state of charge|prozent|ladestand|ladezustand'],
+  ['voltage', 'm?v|(milli)?volts?|\\w*voltage|[uv]bat+|bat+v|vin|vbus|vpack|u|\\w*spannung|tensi[oó]ne?|voltaje'],
+  ['current', '[muµ]?a|(milli)?amp(ere)?s?|current|curr|ibat+|i|strom|courant|corriente'],
+  ['time', '(date|up|run)?time|(time)?stamp|date|ts?|elapsed|epoch|unix|utc|clock|[mnuµμ]?s|(m|u|milli|micro|nano)?sec(ond)?s?|millis|micros|nanos|min(ute)?s?|h|hours?|days?|last (changed|updated)|(uhr)?zeit(stempel)?|datum|temps|heure|tiempo|hora'],
+  ['charging', '(is|dis)?charging|charger|chr?g|flag|laden|lädt'],
+  ['docked', 'dock(ed)?|plugged|ac|on pad'],
+  ['robot', '^(robot|device|member|entity|vehicle|host|unit|bot|agv|serial)( ?(id|name|number))?$|^(battery )?(id|name)$'],
+  ['status', 'status|state|mode|phase'],
+  ['level', 'bat+|batter(y|ie)|akku|level|charge|capacity|reading|value|gauge'],
+] as const;
+
+export type Meaning = (typeof MEANINGS)[number][0];
+
+const PATTERNS = MEANINGS.map(
+  ([meaning, words]) => [meaning, new RegExp(`(^| )(${words})( |$)`)] as const,
+);
+
+/** Splits `battVoltage_mV` into batt, voltage and mv. `rostopic echo -p` starts its header with %. */
+export function wordsOf(name: string): string[] {
+  const spaced = name.replace(/^%(?=time)/, '').replace(/([a-z]{2})([A-Z])/g, '$1 $2');
+  return spaced.toLowerCase().match(/[\p{L}°]+|%/gu) ?? [];
+}
+
+export function meaningOf(name: string): Meaning | null {
+  const words = wordsOf(name).join(' ');
+  return PATTERNS.find(([, pattern]) => pattern.test(words))?.[0] ?? null;
 }

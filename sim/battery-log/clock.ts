@@ -5,8 +5,7 @@ import type { Columns } from './columns.ts';
 import { type BatteryLog, LogError, TIME_UNITS, type TimeUnit } from './log.ts';
 import { highest, median, quantile, shareOf } from './series.ts';
 import { duration } from './texts.ts';
-import { HOUR_S, stepsOf, type TimeKind } from './times.ts';
-import type { Values } from './values.ts';
+import { HOUR_S, stepsOf, type TimeKind, type Values } from './values.ts';
 
 export interface Clock {
   readonly unitS: number;

@@ -1,7 +1,17 @@
 /** Decides which column of a log holds what: by the owner's settings, by name, or else by its cells. */
-import { flagIn, isDate, isNumber, numbersIn, quotedCell, timestampIn, unitIn } from './cells.ts';
+import {
+  flagIn,
+  isDate,
+  isNumber,
+  type Meaning,
+  meaningOf,
+  numbersIn,
+  quotedCell,
+  timestampIn,
+  unitIn,
+  wordsOf,
+} from './cells.ts';
 import { LogError, type LogSettings, type Notes, ROLES, type Role } from './log.ts';
-import { type Meaning, meaningOf, wordsOf } from './names.ts';
 import { differences, quantile, selection, shareOf } from './series.ts';
 import type { Table } from './table.ts';
 
@@ -49,7 +59,8 @@ export function columnsOf(table: Table, settings: LogSettings, notes: Notes): Co
   const time = given.time ?? timeColumn(free) ?? missing(all, 'the time', 'time=NUMBER');
   const date = free.find((one) => holds(time, timestampIn) && holds(one, isDate));
   const others = free.filter((one) => one !== time && one !== date);
-  const numeric = others.filter((one) => holds(one, isNumber) && !holds(one, isFlag, 0.99));
+  const numbers = others.filter((one) => holds(one, isNumber));
+  const numeric = numbers.filter((one) => !holds(one, isFlag, 0.99));
   const named = (role: Role, among = numeric): Column[] =>
     settings[role] === undefined ? ofBattery(among.filter(({ meaning }) => meaning === role)) : [];
   const reading =
@@ -71,15 +82,7 @@ export function columnsOf(table: Table, settings: LogSettings, notes: Notes): Co
     reading,
     isVoltage,
     voltage: isVoltage ? undefined : (given.voltage ?? named('voltage')[0]),
-    current:
-      given.current ??
-      only(
-        named(
-          'current',
-          others.filter((one) => holds(one, isNumber)),
-        ),
-        'current=NUMBER or current=none',
-      ),
+    current: given.current ?? only(named('current', numbers), 'current=NUMBER or current=none'),
     charging: settings.charging === undefined ? flagColumn(others) : given.charging,
     robot: robotColumn(others),
   };

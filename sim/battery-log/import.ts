@@ -4,9 +4,16 @@ import { plural } from '../../src/common/format.ts';
 import type { BatteryRecording } from '../world/battery-recording.ts';
 import { type Clock, readWithClock, SPECIFY_UNIT } from './clock.ts';
 import type { Column, Columns } from './columns.ts';
-import { assumedCharge, curveOf } from './curves.ts';
 import { voltageEvidence } from './gauge.ts';
-import { depthOf, gaugeLevels, type LeveledPart, ofKind, voltageLevels } from './levels.ts';
+import {
+  assumedCharge,
+  curveOf,
+  depthOf,
+  gaugeLevels,
+  type LeveledPart,
+  ofKind,
+  voltageLevels,
+} from './levels.ts';
 import {
   type BatteryLog,
   LogError,
@@ -29,8 +36,7 @@ import {
 } from './series.ts';
 import { SETTLE_S, type Split, split } from './split.ts';
 import { gaugeTexts, levelTexts, partsTexts, readingsText } from './texts.ts';
-import { inOrder } from './times.ts';
-import { type Values, valuesIn } from './values.ts';
+import { inOrder, type Values, valuesIn } from './values.ts';
 
 const MIN_DEPTH_POINTS = 10;
 /** A voltage recovers by nearly this much without a charger. */

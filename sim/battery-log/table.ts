@@ -1,9 +1,8 @@
 /** Finds the table in the text of a log: its header and its rows. */
 import Papa from 'papaparse';
 import { formatCount } from '../../src/common/format.ts';
-import { isDate, isNumber, quotedCell, timestampIn } from './cells.ts';
+import { isDate, isNumber, meaningOf, quotedCell, timestampIn } from './cells.ts';
 import { LogError, SHORTEN } from './log.ts';
-import { meaningOf } from './names.ts';
 import { highest, quantile, selection, shareOf } from './series.ts';
 
 interface Row {

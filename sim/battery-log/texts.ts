@@ -2,9 +2,8 @@
 
 import { formatCount, formatDuration, plural } from '../../src/common/format.ts';
 import type { Columns } from './columns.ts';
-import { ASSUMED_CHARGE_S } from './curves.ts';
 import type { VoltageEvidence } from './gauge.ts';
-import { depthOf, type LeveledPart, ofKind } from './levels.ts';
+import { ASSUMED_CHARGE_S, depthOf, type LeveledPart, ofKind } from './levels.ts';
 import type { BatteryLog, Pack, PartKind, Sample } from './log.ts';
 import { highest, lowest } from './series.ts';
 import type { Split } from './split.ts';

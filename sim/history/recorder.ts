@@ -221,10 +221,9 @@ export class HistoryRecorder implements Observer {
     const groups = new Map<number, { low: Point; high: Point }>();
     for (const point of points) {
       const interval = Math.floor(point[0] / widthMs);
-      const group = groups.get(interval) ?? { low: point, high: point };
+      const group = groups.getOrInsert(interval, { low: point, high: point });
       if (point[1] < group.low[1]) group.low = point;
       if (point[1] > group.high[1]) group.high = point;
-      groups.set(interval, group);
     }
     const kept = new Set([...groups.values()].flatMap(({ low, high }) => [low, high]));
     return points.filter((point, index) => kept.has(point) || index === points.length - 1);

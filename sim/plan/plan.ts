@@ -14,8 +14,7 @@ import {
 import { USUAL_PACE } from '../../src/roles/index.ts';
 import { type Battery, taperFactor } from '../world/battery-kinds.ts';
 import type { Bodies } from '../world/swarm-options.ts';
-import { fixedPoint } from './fixed-point.ts';
-import { type Outlook, outlookOf } from './queue.ts';
+import { fixedPoint, type Outlook, outlookOf } from './queue.ts';
 
 /** The battery and travel figures of a robot. */
 export interface DutyProfile {

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
-import { fixedPoint } from '../../../sim/plan/fixed-point.ts';
+import { fixedPoint } from '../../../sim/plan/queue.ts';
 
 test('the result is the first point that is not raised, whatever the shape of the function', async () => {
   const drops = fc.array(fc.oneof(fc.constant(0), fc.nat(1000)), { minLength: 65, maxLength: 65 });
