@@ -17,7 +17,7 @@ import type { Operator, TestContext } from './request.ts';
 import { padRows, type Row, robotRows } from './rows.ts';
 import { Session, type SessionDialog } from './session.ts';
 import { Terminal } from './terminal.ts';
-import { WiredTurns } from './turn/wired-turns.ts';
+import { WiredTurns } from './turn/turns.ts';
 
 interface Bench {
   readonly id: string;
@@ -96,22 +96,19 @@ function followRobot({ id, config, turns, onEnd }: TestContext, bench: RobotBenc
 
 /** Throws an ExitError if the command fails. */
 async function runOneCommand(bench: Bench, line: string, json: boolean): Promise<ExitCode> {
-  const session = new Session(bench.context, plainOutput(bench, { json }));
-  takeLines(session, bench);
-  await waitForReadings(bench);
+  const session = await plainSession(bench, { json });
   const outcome = await session.runLine(line);
   if (!outcome.ok) throw new ExitError(outcome.text, EXIT[outcome.why]);
   // A relay that was closed for a number of seconds stays closed for that long.
-  const isOver = () => !isPowered(bench.context.bench.readings());
+  const { bench: board } = bench.context;
+  const isOver = () => board.role !== 'pad' || !board.readings().relay.closed;
   await waitFor({ ...bench.context, isStopped: () => false }, isOver, MAX_ON_SECONDS * 1000);
   return EXIT.done;
 }
 
 /** Runs commands until stdin ends. Returns the exit code of the first failed command. */
 async function runPipedCommands(bench: Bench): Promise<ExitCode> {
-  const session = new Session(bench.context, plainOutput(bench, { json: false }));
-  takeLines(session, bench);
-  await waitForReadings(bench);
+  const session = await plainSession(bench, { json: false });
   const failure = await session.run();
   return failure === null ? EXIT.done : EXIT[failure];
 }
@@ -157,17 +154,23 @@ async function runPanel(bench: Bench): Promise<ExitCode> {
 }
 
 /** Data goes to the operator's stdout, as text or JSON lines. Questions and failures go to stderr. */
-function plainOutput(
-  { id, context, operator }: Bench,
+async function plainSession(
+  { id, context, operator, onEnd }: Bench,
   { json }: { readonly json: boolean },
-): SessionDialog {
-  return {
+): Promise<Session> {
+  const session = new Session(context, {
     print: (text) => operator.write(json ? jsonLine({ event: 'said', id, text }) : `${text}\n`),
     show: (readings) =>
       operator.write(json ? readingsLine(id, readings) : rowsText(rowsOf(context.bench, readings))),
     question: (text) => text !== null && process.stderr.write(`${text}\n`),
     failed: (text) => process.stderr.write(`roost: ${text}\n`),
-  };
+  });
+  const input = createInterface({ input: operator.input(), terminal: false });
+  input.on('line', (line) => session.type(line));
+  input.on('close', () => session.end());
+  onEnd(() => input.close());
+  await waitForReadings({ context });
+  return session;
 }
 
 function rowsOf(bench: RobotBench | PadBench, readings: BenchReadings = bench.readings()): Row[] {
@@ -175,20 +178,9 @@ function rowsOf(bench: RobotBench | PadBench, readings: BenchReadings = bench.re
   return padRows(readings, (bench as PadBench).board);
 }
 
-function isPowered(readings: BenchReadings): boolean {
-  return readings.role === 'pad' && readings.relay.closed;
-}
-
 async function waitForReadings({ context }: Pick<Bench, 'context'>): Promise<void> {
   const isSettled = () => isComplete(context.bench.readings());
   await waitFor({ ...context, isStopped: () => false }, isSettled, FIRST_READINGS_MS);
-}
-
-function takeLines(session: Session, { operator, onEnd }: Bench): void {
-  const input = createInterface({ input: operator.input(), terminal: false });
-  input.on('line', (line) => session.type(line));
-  input.on('close', () => session.end());
-  onEnd(() => input.close());
 }
 
 export function rowsText(rows: readonly Row[]): string {

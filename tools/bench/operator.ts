@@ -18,7 +18,7 @@ import { say, warn } from '../cli/say.ts';
 import { Editor } from '../swarm-file/editor.ts';
 import { type SavedPose, savePose } from './record/save-pose.ts';
 import type { BenchOptions, Operator } from './request.ts';
-import { recommendedLeaveMs } from './trial/verdict.ts';
+import { recommendedLeaveMs } from './trial/wording.ts';
 
 export class LocalOperator implements Operator {
   readonly isPresent = process.stdin.isTTY === true && process.stderr.isTTY === true;

@@ -2,29 +2,36 @@
 
 import type { DeadManResult, PadBench } from './boards/pad-bench.ts';
 import type { PadReadings } from './boards/readings.ts';
-import { type BenchContext, confirm, DONE, failed, type Outcome, waitFor } from './context.ts';
-import { padDocking } from './docking.ts';
+import {
+  type BenchContext,
+  CHARGE_WITHIN_MS,
+  confirm,
+  DONE,
+  failed,
+  lostLink,
+  type Outcome,
+  runSteps,
+  SEEN_WITHIN_MS,
+  type Step,
+  waitFor,
+} from './context.ts';
 import { MAX_ON_SECONDS } from './parse.ts';
-import { runSteps, type StepAction, type StepDriver } from './steps.ts';
+import { formatAmps } from './rows.ts';
 
 type PadContext = BenchContext<PadBench>;
 
 const MAX_ON_MS = MAX_ON_SECONDS * 1000;
+const ROBOT_WITHIN_MS = 60_000;
 /** Allowance for the serial line, the relay, debouncing and a busy computer. */
 export const LATE_MS = 500;
 
 export async function closeRelay(context: PadContext, forMs: number): Promise<Outcome> {
-  const { dialog } = context;
-  const refusal = await confirm(
-    context,
-    `The charging contacts will be live for ${forMs / 1000} s. Is that safe?`,
-  );
-  if (refusal !== null) return refusal;
-  const refused = await power(context, forMs);
-  if (refused !== null) return refused;
+  const question = `The charging contacts will be live for ${forMs / 1000} s. Is that safe?`;
   return (
+    (await confirm(context, question)) ??
+    (await power(context, forMs)) ??
     (await awaitFeedback(context, { closed: true })) ??
-    succeed(dialog, `relay closed; it will open automatically within ${forMs / 1000} s`)
+    succeed(context.dialog, `relay closed; it will open automatically within ${forMs / 1000} s`)
   );
 }
 
@@ -44,12 +51,7 @@ async function awaitFeedback(
   const withinMs = settleMs + LATE_MS;
   const follows = () => bench.readings().feedback?.closed === closed;
   if (await waitFor(context, follows, withinMs)) return null;
-  if (!bench.readings().board.up) {
-    return failed(
-      bench.readings().board.reason ?? 'lost the connection to the board',
-      'unreachable',
-    );
-  }
+  if (!bench.readings().board.up) return lostLink(context);
   const state = closed ? 'closed' : 'open';
   return failed(
     `the feedback contact at ${feedback.pin} did not confirm that the relay is ${state}`,
@@ -59,22 +61,63 @@ async function awaitFeedback(
 
 export async function dockPad(context: PadContext): Promise<Outcome> {
   const { bench } = context;
-  const driver: StepDriver<PadReadings> = {
-    readings: () => bench.readings(),
-    act: (act) => runPadAction(context, act),
-  };
-  const outcome = await runSteps(padDocking(bench.board), driver, context);
+  const outcome = await runSteps(dockingSteps(context), () => bench.readings(), context);
   if (!outcome.ok && bench.readings().board.up) bench.openRelay();
   return outcome;
 }
 
-async function runPadAction(context: PadContext, act: StepAction): Promise<Outcome | null> {
-  const { bench } = context;
-  if (act.do === 'led') bench.led(act.pattern);
-  if (act.do !== 'relay') return null;
-  if (act.closed) return await power(context, MAX_ON_MS);
-  bench.openRelay();
-  return null;
+/** Steps that need a missing sensor are omitted. */
+function dockingSteps(context: PadContext): Step<PadReadings>[] {
+  const { contact, relay, current, minAmps } = context.bench.board;
+  const feedback = (closed: boolean): Pick<Step<PadReadings>, 'expect'> | null =>
+    relay.feedback && {
+      expect: {
+        what: closed ? 'feedback contact closed' : 'feedback contact open',
+        withinMs: relay.settleMs + SEEN_WITHIN_MS,
+        isSeen: (readings) => readings.feedback?.closed === closed,
+      },
+    };
+  const ampsOf = (readings: PadReadings): number | null => readings.current?.amps ?? null;
+  const measured = {
+    withinMs: CHARGE_WITHIN_MS,
+    found: (readings: PadReadings) => formatAmps(ampsOf(readings) ?? 0),
+  };
+  const steps: (Step<PadReadings> | null)[] = [
+    contact && {
+      title: 'put a robot on the pad',
+      expect: {
+        what: `contact at ${contact.pin} closed`,
+        withinMs: ROBOT_WITHIN_MS,
+        isSeen: (readings) => readings.contact?.closed === true,
+      },
+    },
+    {
+      title: 'close the relay',
+      confirm: 'The charging contacts will be live for up to 10 s. Continue?',
+      act: () => power(context, MAX_ON_MS),
+      ...feedback(true),
+    },
+    current && {
+      title: 'check the charging current',
+      expect: {
+        ...measured,
+        what: `at least ${minAmps} A`,
+        otherwise: 'check that the battery is not full and that the robot touches both contacts',
+        isSeen: (readings) => (ampsOf(readings) ?? 0) >= minAmps,
+      },
+    },
+    { title: 'open the relay', act: () => context.bench.openRelay(), ...feedback(false) },
+    current && {
+      title: 'check that the current has stopped',
+      expect: {
+        ...measured,
+        what: `less than ${minAmps} A`,
+        otherwise: 'run zero to calibrate the sensor while no current is flowing',
+        isSeen: (readings) => (ampsOf(readings) ?? Number.POSITIVE_INFINITY) < minAmps,
+      },
+    },
+  ];
+  return steps.filter((step) => step !== null);
 }
 
 /** Closes the relay. Retries briefly, because a relay that just opened must first be seen open. */
@@ -90,13 +133,9 @@ async function power(context: PadContext, forMs: number): Promise<Outcome | null
 
 export async function testPadDeadMan(context: PadContext): Promise<Outcome> {
   const { bench, dialog } = context;
-  const refusal = await confirm(
-    context,
-    'The charging contacts will be live until the dead-man switch trips. Continue?',
-  );
+  const question = 'The charging contacts will be live until the dead-man switch trips. Continue?';
+  const refusal = (await confirm(context, question)) ?? (await power(context, MAX_ON_MS));
   if (refusal !== null) return refusal;
-  const refused = await power(context, MAX_ON_MS);
-  if (refused !== null) return refused;
   const failure = await awaitFeedback(context, { closed: true });
   if (failure !== null) {
     if (bench.readings().board.up) bench.openRelay();
@@ -107,12 +146,12 @@ export async function testPadDeadMan(context: PadContext): Promise<Outcome> {
 }
 
 function evaluateDeadManTest(
-  { bench, dialog, isStopped }: PadContext,
+  context: PadContext,
   { openedMs, reportedMs }: DeadManResult,
 ): Outcome {
+  const { bench, dialog, isStopped } = context;
   const { deadMan, relay } = bench.board;
-  const { up, reason } = bench.readings().board;
-  if (!up) return failed(reason ?? 'lost the connection to the board', 'unreachable');
+  if (!bench.readings().board.up) return lostLink(context);
   if (isStopped()) return failed('stopped', 'timeout');
   const setMs = deadMan.kind === 'firmware' ? deadMan.timeoutMs : null;
   const set = setMs === null ? '' : ` (timeout: ${setMs} ms)`;

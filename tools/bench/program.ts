@@ -8,8 +8,8 @@ import { EXIT, type ExitCode, ExitError } from '../cli/errors.ts';
 import { say as notify } from '../cli/say.ts';
 import { runManualTest } from './manual-test.ts';
 import type { TestContext } from './request.ts';
-import { checkProgram } from './trial/check.ts';
-import { leaveAdvice, recommendedLeaveMs, type Verdict } from './trial/verdict.ts';
+import { checkProgram } from './trial/cases.ts';
+import { leaveAdvice, recommendedLeaveMs, type Verdict } from './trial/wording.ts';
 import { TurnCanceled } from './turn/turns.ts';
 
 type ProgramBoard = ProgramBoardConfig | SocketBoardConfig;

@@ -3,10 +3,20 @@
 import { formatSeconds } from '../../src/common/format.ts';
 import type { RobotReadings } from './boards/readings.ts';
 import type { MoveResult, RobotBench } from './boards/robot-bench.ts';
-import { type BenchContext, confirm, DONE, failed, type Outcome } from './context.ts';
-import { robotDocking } from './docking.ts';
+import {
+  type BenchContext,
+  CHARGE_WITHIN_MS,
+  confirm,
+  DONE,
+  failed,
+  lostLink,
+  type Outcome,
+  runSteps,
+  SEEN_WITHIN_MS,
+  type Step,
+} from './context.ts';
 import type { MotorCommand } from './parse.ts';
-import { runSteps, type StepAction, type StepDriver } from './steps.ts';
+import { formatAmps } from './rows.ts';
 
 type RobotContext = BenchContext<RobotBench>;
 
@@ -35,18 +45,56 @@ function confirmWheelsRaised(context: RobotContext): Promise<Outcome | null> {
 
 export async function dockRobot(context: RobotContext): Promise<Outcome> {
   const { bench } = context;
-  const driver: StepDriver<RobotReadings> = {
-    readings: () => bench.readings(),
-    act: (act) => runRobotAction(context, act),
-  };
   try {
     // The question about the path comes after the wait, which may be long.
     if (!bench.readings().dock.closed) await takeTurn(context);
-    return await runSteps(robotDocking(bench.board, bench.readings()), driver, context);
+    return await runSteps(dockingSteps(context), () => bench.readings(), context);
   } finally {
     context.turns?.finish();
   }
 }
+
+/** Steps that need a missing sensor are omitted. */
+function dockingSteps(context: RobotContext): Step<RobotReadings>[] {
+  const { board } = context.bench;
+  const { approachMs, leaveMs, speedPercent } = board.drive;
+  const approach = context.bench.readings().dock.closed
+    ? { title: 'the robot is already on the pad' }
+    : {
+        title: 'drive forward until the dock contact closes',
+        confirm: `The robot will drive forward at ${speedPercent} % for up to ${approachMs / 1000} s, so clear its path. Continue?`,
+        act: () => runMove(context, 'approach'),
+      };
+  const contact = (closed: boolean, what: string) => ({
+    what,
+    withinMs: SEEN_WITHIN_MS,
+    isSeen: ({ dock }: RobotReadings) => dock.closed === closed,
+  });
+  return [
+    { ...approach, expect: contact(true, `contact at ${board.dock.pin} closed`) },
+    ...(board.battery.current === null ? [] : [CHARGING_STEP]),
+    {
+      title: 'reverse until clear of the pad',
+      confirm: `The robot will reverse for up to ${leaveMs / 1000} s, so clear its path. Continue?`,
+      act: () => runMove(context, 'leave'),
+      expect: contact(false, 'dock contact open'),
+    },
+  ];
+}
+
+/** A battery current above this is charging rather than noise. */
+const CHARGE_AMPS = 0.02;
+
+const CHARGING_STEP: Step<RobotReadings> = {
+  title: 'check the charging current',
+  expect: {
+    what: `more than ${CHARGE_AMPS} A into the battery`,
+    withinMs: CHARGE_WITHIN_MS,
+    otherwise: 'check that the pad is powered (run relay close in roost bench for the pad)',
+    isSeen: ({ battery }) => (battery.amps ?? 0) > CHARGE_AMPS,
+    found: ({ battery }) => formatAmps(battery.amps ?? 0),
+  },
+};
 
 async function takeTurn(context: RobotContext): Promise<void> {
   await context.turns?.take({
@@ -59,12 +107,10 @@ async function takeTurn(context: RobotContext): Promise<void> {
   });
 }
 
-async function runRobotAction(context: RobotContext, act: StepAction): Promise<Outcome | null> {
+async function runMove(context: RobotContext, move: 'approach' | 'leave'): Promise<Outcome | null> {
   const { bench, dialog } = context;
   const { approachMs, leaveMs, clearMs, speedPercent } = bench.board.drive;
-  if (act.do === 'led') bench.led(act.pattern);
-  if (act.do !== 'approach' && act.do !== 'leave') return null;
-  const isApproach = act.do === 'approach';
+  const isApproach = move === 'approach';
   if (isApproach) await takeTurn(context);
   context.turns?.noteMove(isApproach ? 'approaching' : 'leaving');
   const end = await bench.move({
@@ -116,11 +162,11 @@ export async function testRobotDeadMan(context: RobotContext): Promise<Outcome> 
   return DONE;
 }
 
-function moveFailure({ how, afterMs }: MoveResult, { bench }: RobotContext): Outcome {
+function moveFailure({ how, afterMs }: MoveResult, context: RobotContext): Outcome {
   switch (how) {
     case 'current':
       return failed(
-        `motors off after ${formatSeconds(afterMs, 2)} because they drew more than ${bench.board.drive.limitAmps} A; check for blocked wheels`,
+        `motors off after ${formatSeconds(afterMs, 2)} because they drew more than ${context.bench.board.drive.limitAmps} A; check for blocked wheels`,
         'timeout',
       );
     case 'trip':
@@ -129,10 +175,7 @@ function moveFailure({ how, afterMs }: MoveResult, { bench }: RobotContext): Out
         'timeout',
       );
     case 'lost':
-      return failed(
-        bench.readings().board.reason ?? 'lost the connection to the board',
-        'unreachable',
-      );
+      return lostLink(context);
     case 'time':
     case 'arrived':
     case 'stopped':

@@ -4,7 +4,7 @@
  */
 
 import { ConfigError, StoreError } from '../../firmware/index.ts';
-import { BoardAway } from './boards/board-session.ts';
+import { BoardAway } from './boards/board-bench.ts';
 import type { PadBench } from './boards/pad-bench.ts';
 import type { RobotBench } from './boards/robot-bench.ts';
 import { calibrate, calibrateWork, zero } from './calibrate.ts';
@@ -38,11 +38,7 @@ export class Session {
     this.dialog = dialog;
     this.context = {
       ...context,
-      dialog: {
-        print: (text) => dialog.print(text),
-        show: (readings) => dialog.show(readings),
-        ask: (question) => this.ask(question),
-      },
+      dialog: { ...dialog, ask: (question) => this.ask(question) },
       isStopped: () => this.stopped,
     };
   }
@@ -85,14 +81,23 @@ export class Session {
     }
   }
 
-  /** Parses and executes one line. */
-  runLine(line: string): Promise<Outcome> {
+  /** Parses and executes one line. Expected failures are returned, not thrown. */
+  async runLine(line: string): Promise<Outcome> {
     this.stopped = false;
     const command = parseBench(line, this.context.bench.role);
-    if (command.do === 'none') return Promise.resolve(failed(command.wrong, 'usage'));
+    if (command.do === 'none') return failed(command.wrong, 'usage');
     if (command.do === 'stop' || command.do === 'quit')
-      return Promise.resolve(failed('all outputs are off', 'usage'));
-    return executeCommand(command, this.context);
+      return failed('all outputs are off', 'usage');
+    try {
+      return await dispatch(command, this.context);
+    } catch (error) {
+      if (error instanceof BoardAway) return failed(error.message, 'unreachable');
+      if (error instanceof TurnCanceled)
+        return failed(error.message, this.stopped ? 'timeout' : 'usage');
+      if (error instanceof ConfigError || error instanceof StoreError)
+        return failed(error.message, 'config');
+      throw error;
+    }
   }
 
   private async ask(question: string): Promise<string> {
@@ -146,23 +151,11 @@ class LineQueue {
 /** The session handles `quit` and `stop` itself. */
 type ExecutableCommand = Exclude<BenchCommand, { readonly do: 'stop' | 'quit' }>;
 
-/** Executes one bench command. Expected failures are returned as an `Outcome`, not thrown. */
-async function executeCommand(command: ExecutableCommand, context: BenchContext): Promise<Outcome> {
-  try {
-    return await dispatch(command, context);
-  } catch (error) {
-    if (error instanceof BoardAway) return failed(error.message, 'unreachable');
-    if (error instanceof TurnCanceled)
-      return failed(error.message, context.isStopped() ? 'timeout' : 'usage');
-    if (error instanceof ConfigError || error instanceof StoreError)
-      return failed(error.message, 'config');
-    throw error;
-  }
-}
-
 /** The parser has already rejected commands that the board's role does not have. */
 async function dispatch(command: ExecutableCommand, context: BenchContext): Promise<Outcome> {
   const { bench, dialog } = context;
+  const robot = context as BenchContext<RobotBench>;
+  const pad = context as BenchContext<PadBench>;
   switch (command.do) {
     case 'read':
       dialog.show(bench.readings());
@@ -178,30 +171,16 @@ async function dispatch(command: ExecutableCommand, context: BenchContext): Prom
     case 'zero':
       return zero(context);
     case 'dock':
-      return bench.role === 'robot'
-        ? dockRobot(asRobotContext(context))
-        : dockPad(asPadContext(context));
+      return bench.role === 'robot' ? dockRobot(robot) : dockPad(pad);
     case 'deadman':
-      return bench.role === 'robot'
-        ? testRobotDeadMan(asRobotContext(context))
-        : testPadDeadMan(asPadContext(context));
+      return bench.role === 'robot' ? testRobotDeadMan(robot) : testPadDeadMan(pad);
     case 'motor':
-      return runMotors(asRobotContext(context), command);
+      return runMotors(robot, command);
     case 'calibrate':
-      return calibrate(asRobotContext(context), command.volts);
+      return calibrate(robot, command.volts);
     case 'calibrate-work':
-      return calibrateWork(asRobotContext(context));
+      return calibrateWork(robot);
     case 'relay':
-      return command.closed
-        ? closeRelay(asPadContext(context), command.forMs)
-        : openRelay(asPadContext(context));
+      return command.closed ? closeRelay(pad, command.forMs) : openRelay(pad);
   }
-}
-
-function asRobotContext(context: BenchContext): BenchContext<RobotBench> {
-  return context as BenchContext<RobotBench>;
-}
-
-function asPadContext(context: BenchContext): BenchContext<PadBench> {
-  return context as BenchContext<PadBench>;
 }

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { monotonicClock } from '../../../firmware/platform/clock.ts';
 import { clockTimer } from '../../../firmware/platform/timer.ts';
-import { checkProgram } from '../../../tools/bench/trial/check.ts';
+import { checkProgram } from '../../../tools/bench/trial/cases.ts';
 import {
   MISTAKES as TEXTS,
   WARNINGS,

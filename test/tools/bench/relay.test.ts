@@ -7,7 +7,7 @@ import {
   type RelayMessage,
   relayLine,
   SILENCE_MS,
-} from '../../../tools/bench/relay.ts';
+} from '../../../tools/bench/remote.ts';
 import { SEED } from '../../support/seed.ts';
 
 function connect() {

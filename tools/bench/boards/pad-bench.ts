@@ -13,9 +13,7 @@ import { openPadDevices, type PadDevices } from '../../../hardware/pad/devices.t
 import { padPlan } from '../../../hardware/pad-body.ts';
 import type { Timer } from '../../../src/runtime/ports.ts';
 import { BoardBench } from './board-bench.ts';
-import { BoardSession } from './board-session.ts';
-import type { PadReadings } from './readings.ts';
-import { ampsReading, contactReading, Taps } from './taps.ts';
+import { ampsReading, contactReading, type PadReadings, Taps } from './readings.ts';
 
 /** How long before the last grant expires this process opens the relay. */
 const OPEN_BEFORE_MS = 200;
@@ -43,15 +41,13 @@ export class PadBench extends BoardBench<PadBoard, PadDevices> {
   private readonly timer: Timer;
 
   private constructor(board: PadBoard, ports: LinkPorts) {
-    super(board, ports);
+    super(board, padPlan(board), ports);
     this.timer = ports.makeTimer(() => this.poll());
   }
 
   /** Rejects with BoardAway if the board does not come up. */
   static async open(connection: Connection, board: PadBoard, ports: LinkPorts): Promise<PadBench> {
-    const bench = new PadBench(board, ports);
-    bench.hold = await BoardSession.open(connection, padPlan(board), ports, bench);
-    return bench;
+    return await new PadBench(board, ports).connect(connection);
   }
 
   readings(): PadReadings {
@@ -63,7 +59,7 @@ export class PadBench extends BoardBench<PadBoard, PadDevices> {
     const feedback = relay && { closed: relay.feedback, openings: null };
     return {
       role: 'pad',
-      board: this.hold!.reading(),
+      board: this.boardReading(),
       relay: {
         pin: board.relay.pin,
         closed: relay?.commandedClosed ?? false,
@@ -81,7 +77,7 @@ export class PadBench extends BoardBench<PadBoard, PadDevices> {
    * Closes the relay for `forMs`. Returns the reason if it refuses, else null. Throws BoardAway.
    */
   closeRelay(forMs: number): string | null {
-    const { deadMan } = this.hold!.requireLive();
+    const { deadMan } = this.requireLive();
     const { relay } = this.devices!;
     const nowMs = this.ports.clock.nowMs();
     if (this.manual === null && !relay.mayClose) {
@@ -98,7 +94,7 @@ export class PadBench extends BoardBench<PadBoard, PadDevices> {
 
   /** Throws BoardAway. */
   openRelay(): void {
-    this.hold!.requireLive();
+    this.requireLive();
     this.endManual();
   }
 
@@ -106,7 +102,7 @@ export class PadBench extends BoardBench<PadBoard, PadDevices> {
    * Stops granting while the relay is closed, to test the dead-man. Resolves with the relay open.
    */
   testDeadMan(): Promise<DeadManResult> {
-    const { deadMan } = this.hold!.requireLive();
+    const { deadMan } = this.requireLive();
     if (this.manual === null)
       return Promise.resolve<DeadManResult>({ openedMs: null, reportedMs: null });
     const sinceMs = this.ports.clock.nowMs();
@@ -122,7 +118,7 @@ export class PadBench extends BoardBench<PadBoard, PadDevices> {
     return promise;
   }
 
-  up(live: LiveBoard): void {
+  protected up(live: LiveBoard): void {
     const { current: board } = this;
     const taps = new Taps(live.io);
     for (const contact of [board.contact, board.relay.feedback]) {
@@ -134,12 +130,12 @@ export class PadBench extends BoardBench<PadBoard, PadDevices> {
     this.devices.led?.show(this.pattern);
   }
 
-  override down(): void {
+  protected override down(): void {
     this.endManual();
     super.down();
   }
 
-  trip(): void {
+  protected trip(): void {
     const silence = this.manual?.silence ?? null;
     if (silence === null) {
       this.endManual();

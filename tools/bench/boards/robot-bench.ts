@@ -14,9 +14,7 @@ import { OVER_CURRENT_MS } from '../../../hardware/robot/motion.ts';
 import { robotPlan } from '../../../hardware/robot-body.ts';
 import type { Timer } from '../../../src/runtime/ports.ts';
 import { BoardBench } from './board-bench.ts';
-import { BoardSession } from './board-session.ts';
-import type { RobotReadings } from './readings.ts';
-import { ampsReading, contactReading, Taps } from './taps.ts';
+import { ampsReading, contactReading, type RobotReadings, Taps } from './readings.ts';
 
 const BATTERY_EVERY_MS = 200;
 /** Polling interval while the motors run. */
@@ -44,7 +42,7 @@ export class RobotBench extends BoardBench<RobotBoard, RobotDevices> {
   private readonly moveTimer: Timer;
 
   private constructor(board: RobotBoard, ports: LinkPorts) {
-    super(board, ports);
+    super(board, robotPlan(board), ports);
     this.batteryTimer = ports.makeTimer(() => this.pollBattery());
     this.moveTimer = ports.makeTimer(() => this.poll());
   }
@@ -55,9 +53,7 @@ export class RobotBench extends BoardBench<RobotBoard, RobotDevices> {
     board: RobotBoard,
     ports: LinkPorts,
   ): Promise<RobotBench> {
-    const bench = new RobotBench(board, ports);
-    bench.hold = await BoardSession.open(connection, robotPlan(board), ports, bench);
-    return bench;
+    return await new RobotBench(board, ports).connect(connection);
   }
 
   readings(): RobotReadings {
@@ -73,7 +69,7 @@ export class RobotBench extends BoardBench<RobotBoard, RobotDevices> {
     };
     return {
       role: 'robot',
-      board: this.hold!.reading(),
+      board: this.boardReading(),
       battery: {
         volts: reading?.volts ?? null,
         raw: volts.kind === 'divider' ? (taps?.sample(volts.pin) ?? null) : null,
@@ -91,7 +87,7 @@ export class RobotBench extends BoardBench<RobotBoard, RobotDevices> {
 
   /** Runs the motors and resolves when they are off again. Throws BoardAway. */
   async move(move: Move): Promise<MoveResult> {
-    const { deadMan } = this.hold!.requireLive();
+    const { deadMan } = this.requireLive();
     this.stop();
     const startedMs = this.ports.clock.nowMs();
     const { promise, resolve } = Promise.withResolvers<MoveResult>();
@@ -110,7 +106,7 @@ export class RobotBench extends BoardBench<RobotBoard, RobotDevices> {
     this.end('stopped');
   }
 
-  up(live: LiveBoard): void {
+  protected up(live: LiveBoard): void {
     const { current: board } = this;
     const taps = new Taps(live.io);
     taps.digital(board.dock.pin);
@@ -124,14 +120,14 @@ export class RobotBench extends BoardBench<RobotBoard, RobotDevices> {
     this.pollBattery();
   }
 
-  override down(): void {
+  protected override down(): void {
     this.end('lost');
     this.batteryTimer.set(null);
     super.down();
     this.gauge = null;
   }
 
-  trip(): void {
+  protected trip(): void {
     this.end('trip');
   }
 

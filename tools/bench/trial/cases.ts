@@ -5,8 +5,8 @@
 
 import type { RobotFields } from '../../../hardware/program/messages.ts';
 import { forLog } from '../../../hardware/program/report-text.ts';
-import { type ProgramHarness, START_MS } from './harness.ts';
-import { MISTAKES, WARNINGS, type Wording } from './wording.ts';
+import { type HarnessOptions, ProgramHarness, ProgramLost, START_MS } from './harness.ts';
+import { MISTAKES, type Verdict, WARNINGS, type Wording } from './wording.ts';
 
 /** A move, and the program's report once the readings have settled after it. */
 export interface ObservedMove {
@@ -34,7 +34,7 @@ export function findDoubts(
   ].filter((warning) => warning !== false);
 }
 
-export interface Findings {
+interface Findings {
   fail(mistake: string): void;
   /** For anything that the check cannot prove. */
   warn(warning: string): void;
@@ -50,7 +50,7 @@ interface ConformanceCase {
 }
 
 /** The robot cannot be brought to the next case's starting position. */
-export class CannotContinue extends Error {}
+class CannotContinue extends Error {}
 
 /** A responsive program answers within this time, even on a slow machine. */
 const SOON_MS = 1000;
@@ -77,7 +77,7 @@ const GAVE_UP_TIMEOUT_MS = 60_000;
 /** Roost kills a program that takes longer than this to exit. */
 const END_MS = 1800;
 
-export const CASES: readonly ConformanceCase[] = [
+const CASES: readonly ConformanceCase[] = [
   {
     title: "starts and reports the robot's position",
     async play(harness, pad, findings) {
@@ -298,4 +298,60 @@ async function awaitFreshReport(harness: ProgramHarness): Promise<void> {
   const before = harness.lines.length;
   harness.requestReport();
   await harness.until(() => harness.lines.length > before, START_MS);
+}
+
+interface CheckOptions extends Omit<HarnessOptions, 'onNotice'> {
+  /** The pad that the robot is sent to. */
+  readonly pad: string;
+  say(text: string): void;
+  /** Receives a function that stops the program, for an interruption. */
+  onOpen?(close: () => Promise<unknown>): void;
+}
+
+/** Runs all cases. Rejects with a user-readable error if the program can never be reached. */
+export async function checkProgram({
+  pad,
+  say,
+  onOpen,
+  ...options
+}: CheckOptions): Promise<Verdict> {
+  const mistakes = new Set<string>();
+  const warnings: string[] = [];
+  let measuredLeaveMs: number | null = null;
+  const findings: Findings = {
+    fail: (mistake) => void mistakes.add(mistake),
+    warn: (warning) => void warnings.push(warning),
+    noteLeave(tookMs, wasOnPad) {
+      // Turning back may be much quicker than undocking, so it can only lengthen a measurement.
+      if (wasOnPad || measuredLeaveMs !== null)
+        measuredLeaveMs = Math.max(tookMs, measuredLeaveMs ?? 0);
+    },
+  };
+  const harness = new ProgramHarness({
+    ...options,
+    onProgress: say,
+    onNotice: findings.fail,
+    onException: findings.fail,
+  });
+  onOpen?.(() => harness.end());
+  await harness.open();
+  const cases = CASES.filter(({ restarts }) => !restarts || harness.canRestart);
+  try {
+    for (const [index, { title, play }] of cases.entries()) {
+      const before = { mistakes: mistakes.size, warnings: warnings.length };
+      const end = await play(harness, pad, findings).catch((error: unknown) => error);
+      if (end instanceof ProgramLost) mistakes.add(end.message);
+      else if (end !== undefined && !(end instanceof CannotContinue)) throw end;
+      const isRight = mistakes.size === before.mistakes && end === undefined;
+      const passed = warnings.length === before.warnings ? 'ok' : 'warning';
+      say(`${index + 1}/${cases.length} ${title}: ${isRight ? passed : 'FAILED'}`);
+      if (end === undefined) continue;
+      say('any remaining checks were skipped');
+      break;
+    }
+    await harness.confirmClear().catch(() => {});
+  } finally {
+    await harness.close();
+  }
+  return { mistakes: [...mistakes], warnings, measuredLeaveMs };
 }

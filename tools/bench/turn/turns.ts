@@ -1,6 +1,7 @@
 /** How a test gets a pad before it drives there, and reports where the robot is. */
 
 import { type Answers, isAnswered, unconfirmedText } from '../../cli/questions.ts';
+import type { RobotBench } from '../boards/robot-bench.ts';
 import type { Position } from './bench-role.ts';
 
 export interface Whereabouts extends Omit<Position, 'pad'> {
@@ -57,4 +58,48 @@ export async function confirmWithoutTurn(
     say(`warning: ${id} may drive without a turn, because ${obstacle}`);
   else if (!(await confirm(question.statement)))
     throw new TurnUnconfirmed(unconfirmedText(question));
+}
+
+/**
+ * The turns of a robot on an Arduino or GPIO pins. It drives straight ahead, and cannot tell which pad
+ * is there, so it takes all that it can use.
+ */
+export class WiredTurns {
+  private readonly turns: Turns;
+  private readonly pads: readonly string[];
+  private readonly bench: Pick<RobotBench, 'readings'>;
+  /** Where the robot is while its contact is open. `unsure` comes from an earlier process. */
+  private offContacts: 'away' | 'approaching' | 'leaving' | 'unsure';
+
+  constructor(turns: Turns, pads: readonly string[], bench: Pick<RobotBench, 'readings' | 'stop'>) {
+    this.turns = turns;
+    this.pads = pads;
+    this.bench = bench;
+    this.offContacts = turns.wasAtPad ? 'unsure' : 'away';
+    turns.onLost(() => this.offContacts === 'approaching' && bench.stop());
+  }
+
+  /** Rejects with TurnCanceled. */
+  take(waiting: Waiting): Promise<void> {
+    this.report();
+    return this.turns.take(this.pads, waiting);
+  }
+
+  finish(): void {
+    this.turns.finish();
+  }
+
+  noteMove(place: 'away' | 'approaching' | 'leaving'): void {
+    this.offContacts = place;
+    this.report();
+  }
+
+  report(): void {
+    const { offContacts } = this;
+    const { dock, battery } = this.bench.readings();
+    if (dock.closed === null && offContacts === 'away') return;
+    const isPlaceGuessed = offContacts === 'unsure';
+    const place = dock.closed ? 'docked' : isPlaceGuessed ? 'leaving' : offContacts;
+    this.turns.report({ place, isPlaceGuessed, batteryPercent: battery.percent });
+  }
 }

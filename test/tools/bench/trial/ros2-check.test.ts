@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { checkRos2Robot } from '../../../../tools/bench/trial/ros2-check.ts';
+import { checkRos2Robot } from '../../../../tools/bench/ros2.ts';
 import type { Nav2Robot } from '../../../hardware/ros2/nav2-robot.ts';
 import { MODELS, openStage, type StageOptions } from '../../../hardware/ros2/stage.ts';
 import type { TurtleBot4 } from '../../../hardware/ros2/turtlebot4.ts';

@@ -5,11 +5,11 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { monotonicClock } from '../../../../firmware/platform/clock.ts';
 import { clockTimer } from '../../../../firmware/platform/timer.ts';
-import { checkProgram } from '../../../../tools/bench/trial/check.ts';
-import { leaveAdvice } from '../../../../tools/bench/trial/verdict.ts';
+import { checkProgram } from '../../../../tools/bench/trial/cases.ts';
 import {
   LIBRARY_WORDING,
   LINE_WORDING,
+  leaveAdvice,
   MISTAKES,
   WARNINGS,
 } from '../../../../tools/bench/trial/wording.ts';
