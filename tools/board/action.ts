@@ -149,13 +149,15 @@ function withFirmware(
   const usual = board.deadMan.kind === 'firmware' ? 'roost' : 'standard';
   const hex = firmware === 'none' ? null : checked(() => firmwareText(firmware ?? usual));
   const loader = bootLoader === undefined ? null : checked(() => hexFile(bootLoader, NO_LOADER));
-  const chip = { hex, bootLoader: validateBootLoader(loader) };
+  // The boot loader must begin at an address where the chip starts.
+  checked(() => new Flash({ hex: null, bootLoader: loader }));
+  const chip = { hex, bootLoader: loader };
   return role === 'robot'
     ? { role, ...chip, board: board as RobotBoard }
     : { role, ...chip, board: board as PadBoard };
 }
 
-function checked(read: () => string): string {
+function checked<Value>(read: () => Value): Value {
   try {
     return read();
   } catch (error) {
@@ -165,12 +167,3 @@ function checked(read: () => string): string {
 
 /** Debian's arduino-core-avr package has boot loaders, for example. */
 const NO_LOADER = 'specify the HEX file of a boot loader';
-
-/** Checks that the boot loader begins at an address where the chip starts, and returns it. */
-function validateBootLoader(bootLoader: string | null): string | null {
-  checked(() => {
-    new Flash({ hex: null, bootLoader });
-    return '';
-  });
-  return bootLoader;
-}

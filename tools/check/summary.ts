@@ -29,7 +29,6 @@ import {
   majority,
   memberCount,
   RECONNECT_BEATS,
-  type RobotEntry,
   type Roster,
   smallestQuorum,
   type Timing,
@@ -41,10 +40,13 @@ import { hubAlarmRow } from '../doctor/hub-rows.ts';
 import { storedRoster } from '../members/stored-roster.ts';
 import { signedNames } from './settings-text.ts';
 
-type Row = [name: string, text: string];
+/** A row without a text is left out. */
+type Row = [name: string, text: string | false | null | undefined];
 
 export function summary(config: SwarmConfig): string {
-  const { roster, timing, telemetry } = asListed(config);
+  const { roster, timing, telemetry, names, hub } = asListed(config);
+  const capacity = radioCapacity(config);
+  const targets = notifyTexts(config).join(', ');
   const robots = roster.robots.length;
   const guards: Record<GuardName, (pad: number, where: string) => string> = {
     controller: (_, where) => `guarded by its controller${where}`,
@@ -60,7 +62,7 @@ export function summary(config: SwarmConfig): string {
       const way = through ? `, reached through ${through.join(' and ')}` : '';
       return [`${corridor ? 'corridor' : 'pad'} ${id}`, `${who}${way}`];
     }),
-    ...nameRows(config),
+    ['names', names?.map(([id, name]) => `${name} (${id})`).join(', ')],
     ...memberRows(config),
     ...boardRows(config),
     ['leader', leaderText(roster)],
@@ -76,34 +78,21 @@ export function summary(config: SwarmConfig): string {
     ['recovery', recoveryText(config)],
     ...chargingRows(config),
     ...radioRows(config),
-    ...airTimeRows(config),
+    ['air time', capacity && capacityText(capacity)],
     ['telemetry', telemetry === null ? 'none' : telemetryText(telemetry)],
-    ...hubRows(config),
-    ...signedRows(config),
-    ...brokerRows(config),
-    ...notifyRows(config),
+    ['hub', hub && hubText(config)],
+    ['commands', telemetry && `${signedNames(config).join(', ')} must be signed`],
+    ['broker', brokerText(config)],
+    ['notify', targets && `${targets}; test with roost monitor --notify-test`],
     ...hubAlarmRows(config),
     ['key', 'file' in config.key ? shownPath(config.key.file) : `$${config.key.env}`],
     ['state', shownPath(config.state)],
   ];
-  const lines = alignColumns(rows).map((line) => `  ${line}`);
+  const shown = rows.flatMap(([name, text]) => (text ? [[name, text]] : []));
+  const lines = alignColumns(shown).map((line) => `  ${line}`);
   const head = `${shownPath(config.file)} is valid: swarm ${config.swarm}, zone ${config.zone}`;
   const warnings = warningsOf(config).map((warning) => `warning: ${warning}`);
   return `${[head, ...lines, ...warnings].join('\n')}\n`;
-}
-
-function signedRows(config: SwarmConfig): Row[] {
-  if (config.telemetry === null) return [];
-  return [['commands', `${signedNames(config).join(', ')} must be signed`]];
-}
-
-function nameRows({ names }: SwarmConfig): Row[] {
-  return names ? [['names', names.map(([id, name]) => `${name} (${id})`).join(', ')]] : [];
-}
-
-function notifyRows(config: SwarmConfig): Row[] {
-  const targets = notifyTexts(config).join(', ');
-  return targets === '' ? [] : [['notify', `${targets}; test with roost monitor --notify-test`]];
 }
 
 function hubAlarmRows(config: SwarmConfig): Row[] {
@@ -123,26 +112,18 @@ export function notifyTexts({ notify = [] }: SwarmConfig): string[] {
 function memberRows(config: SwarmConfig): Row[] {
   const { later = [] } = asListed(config).roster;
   const kept = storedRoster(config);
-  const row = (name: string, robots: readonly RobotEntry[], what: string): Row[] => {
-    const ids = robots.map(({ id }) => id).join(', ');
-    return robots.length === 0 ? [] : [[name, `${ids}: ${what}`]];
-  };
-  const added = [
-    ...row(
-      'added',
-      later.filter(({ out }) => out),
-      'admitted to the swarm with roost member add',
-    ),
-    ...row(
-      'visitors',
-      later.filter(({ visitor }) => visitor),
-      'can charge here, but cannot vote or lead',
-    ),
+  const idsOf = (robots: readonly { readonly id: string }[]) =>
+    robots.map(({ id }) => id).join(', ');
+  const out = idsOf(later.filter(({ out }) => out));
+  const visitors = idsOf(later.filter(({ visitor }) => visitor));
+  const added: Row[] = [
+    ['added', out && `${out}: admitted to the swarm with roost member add`],
+    ['visitors', visitors && `${visitors}: can charge here, but cannot vote or lead`],
   ];
   if (kept === null) return added;
   const { by, version, robots, differences } = kept;
   const what = differences.length === 0 ? 'same as the swarm file' : differences.join(', ');
-  const ids = robots.map(({ id }) => id).join(', ');
+  const ids = idsOf(robots);
   return [
     ...added,
     ['members', `${ids} (membership version ${version}, stored by ${by}): ${what}`],
@@ -184,18 +165,12 @@ function radioRows({ links, relays, boards }: SwarmConfig): Row[] {
   return [...rows, ['redundancy', text]];
 }
 
-function airTimeRows(config: SwarmConfig): Row[] {
-  const capacity = radioCapacity(config);
-  return capacity ? [['air time', capacityText(capacity)]] : [];
-}
-
-function hubRows(config: SwarmConfig): Row[] {
-  if (config.hub === undefined) return [];
+function hubText(config: SwarmConfig): string {
   const text = usesHub(config)
     ? `${config.hub} runs the broker and the monitor`
     : `${config.hub}, once the whole swarm has been flashed`;
   const { bridge } = config;
-  return [['hub', bridge ? `${text}, with a bridge to ${shownUrl(bridge.url)}` : text]];
+  return bridge ? `${text}, with a bridge to ${shownUrl(bridge.url)}` : text;
 }
 
 function telemetryText({
@@ -213,14 +188,14 @@ function telemetryText({
 }
 
 /** The broker credentials, if the swarm file sets any. */
-function brokerRows({ broker }: SwarmConfig): Row[] {
+function brokerText({ broker }: SwarmConfig): string {
   const { user, passwordFile, caFile } = broker;
   const parts = [
     ...(user === null ? [] : [`user ${user}`]),
     ...(passwordFile === null ? [] : [`password in ${shownPath(passwordFile)}`]),
     ...(caFile === null ? [] : [`CA certificate ${shownPath(caFile)}`]),
   ];
-  return parts.length === 0 ? [] : [['broker', parts.join(', ')]];
+  return parts.join(', ');
 }
 
 /** Only pads that the robots guard depend on a majority: a controller issues a token itself. */
@@ -335,18 +310,17 @@ function chargingRows({ charging, batteries = [] }: SwarmConfig): Row[] {
   const { requestBelow, chargeTo, criticalBelow, topUpBelow, policy } = charging;
   const { approachMs, settleMs } = charging;
   const levels = `request at ${requestBelow} %, charge to ${chargeTo} %, critical at ${criticalBelow} %`;
-  const rows: Row[] = [['charging', policy ? `${levels}; policy ${policy}` : levels]];
-  if (topUpBelow)
-    rows.push(['top-up', `at or below ${topUpBelow} %, if no other robot needs the pad`]);
-  rows.push(...scheduleRows(charging), ...robotRows(charging), ...batteryRows(batteries));
-  if (approachMs !== undefined)
-    rows.push(['approach', `${formatDuration(approachMs)} time limit to reach a pad`]);
-  if (settleMs !== undefined)
-    rows.push([
-      'settle',
-      `${formatDuration(settleMs)} before a sudden change in a battery reading is accepted`,
-    ]);
-  return rows;
+  const timed = (ms: number | undefined, what: string) =>
+    ms !== undefined && `${formatDuration(ms)} ${what}`;
+  return [
+    ['charging', policy ? `${levels}; policy ${policy}` : levels],
+    ['top-up', !!topUpBelow && `at or below ${topUpBelow} %, if no other robot needs the pad`],
+    ...scheduleRows(charging),
+    ...robotRows(charging),
+    ...batteryRows(batteries),
+    ['approach', timed(approachMs, 'time limit to reach a pad')],
+    ['settle', timed(settleMs, 'before a sudden change in a battery reading is accepted')],
+  ];
 }
 
 function scheduleRows({ schedule = [], timeZone }: Charging): Row[] {

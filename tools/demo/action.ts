@@ -10,9 +10,9 @@ import { usageError } from '../cli/errors.ts';
 import { say } from '../cli/say.ts';
 import { validateTraceOptions } from '../robot/trace-options.ts';
 import { startBroker } from '../up/broker.ts';
-import type { Launched } from '../up/launch.ts';
 import { openPage } from '../up/page.ts';
 import { endWith, runSwarm } from '../up/run-swarm.ts';
+import type { Launched } from '../up/supervisor.ts';
 import type { DemoCommand, Stage } from './stage.ts';
 import { virtualStage } from './virtual-stage.ts';
 

@@ -14,6 +14,7 @@ import {
 } from '../../sim/explore/index.ts';
 import { formatCount, plural } from '../../src/common/format.ts';
 import { EXIT } from '../cli/errors.ts';
+import { printJson } from '../cli/say.ts';
 
 interface ExploreCommand extends Partial<Bounds> {
   readonly depth?: number | undefined;
@@ -35,10 +36,10 @@ export function run(command: ExploreCommand): void {
     return result;
   });
   const seconds = (performance.now() - started) / 1000;
-  process.stdout.write(
-    command.json ? `${JSON.stringify(document(searched, seconds))}\n` : summary(searched, seconds),
-  );
-  process.exitCode = searched.some(isBroken) ? EXIT.promise : EXIT.done;
+  const result = document(searched, seconds);
+  if (command.json) printJson(result);
+  else process.stdout.write(summary(result));
+  process.exitCode = result.violations.length > 0 ? EXIT.promise : EXIT.done;
 }
 
 /** The standard rounds, or a single custom round if any bound is given. */
@@ -52,10 +53,6 @@ function roundsOf({ depth, maxStates: _, json: __, ...given }: ExploreCommand): 
       depth: depth ?? GIVEN_DEPTH,
     },
   ];
-}
-
-function isBroken({ violations }: RoundResult): boolean {
-  return violations.length > 0;
 }
 
 function showProgress({ name }: Round, { states, depth }: Progress): void {
@@ -80,11 +77,8 @@ function roundText({
   return [`${round.name}: ${counts}${end}`, ...lines, ''].join('\n');
 }
 
-function summary(searched: readonly RoundResult[], seconds: number): string {
-  const { states, transitions, statesPerSecond, complete, violations } = document(
-    searched,
-    seconds,
-  );
+function summary(result: ReturnType<typeof document>): string {
+  const { states, transitions, statesPerSecond, complete, violations } = result;
   const verdict =
     violations.length > 0
       ? 'a guarantee was violated'

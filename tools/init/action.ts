@@ -130,19 +130,16 @@ function newSwarm(
     });
   const notifyFile = join(folder, NOTIFY_FILE);
   const topic = hasHub && !existsSync(notifyFile) ? newTopic() : null;
+  const others = [
+    ...boardFiles(options),
+    ...(own ? programFilesOf(own, folder) : []),
+    ...(options.board === 'turtlebot4' ? turtlebotFiles(folder) : []),
+  ];
   const files: NewFile[] = [
     [join(folder, 'swarm.yaml'), writeNew(swarmText)],
     [join(folder, 'swarm.schema.json'), writeNew(schemaJson)],
     [join(folder, 'swarm.key'), writeNewKey],
-    ...boardFiles(options).map(
-      ([name, text]): NewFile => [join(folder, 'boards', name), writeNew(text)],
-    ),
-    ...(own ? programFilesOf(own, folder) : []).map(
-      ([name, text]): NewFile => [join(folder, name), writeNew(text)],
-    ),
-    ...(options.board === 'turtlebot4' ? turtlebotFiles(folder) : []).map(
-      ([name, text]): NewFile => [join(folder, name), writeNew(text)],
-    ),
+    ...others.map(([name, text]): NewFile => [join(folder, name), writeNew(text)]),
   ];
   if (topic !== null)
     files.push([notifyFile, (path) => writeNewSecret(path, notifyUrlText(topic))]);
@@ -197,19 +194,19 @@ function boardFiles({ board, robots, pads, guard }: Plan) {
   if (!hasBoardFiles(board)) return [];
   const members = (letter: string, count: number, name: string) =>
     Array.from({ length: count }, (_, index): [string, () => string] => [
-      `${letter}${index + 1}.yaml`,
+      `boards/${letter}${index + 1}.yaml`,
       () => readFileSync(shippedBoardFile(name), 'utf8'),
     ]);
   const schema = (role: BoardRole): [string, () => string] => [
-    `board-${role}.schema.json`,
+    `boards/board-${role}.schema.json`,
     () => boardSchemaJson(role),
   ];
-  const hasNoBoard = !hasWiredPads({ board, guard });
+  const files = [...members('r', robots, `robot-${board}.yaml`), schema('robot')];
+  if (!hasWiredPads({ board, guard })) return files;
   return [
-    ...members('r', robots, `robot-${board}.yaml`),
-    schema('robot'),
-    ...(hasNoBoard ? [] : members('p', pads, `pad-${board === 'pi' ? 'pi' : 'uno'}.yaml`)),
-    ...(hasNoBoard ? [] : [schema('pad')]),
+    ...files,
+    ...members('p', pads, `pad-${board === 'pi' ? 'pi' : 'uno'}.yaml`),
+    schema('pad'),
   ];
 }
 

@@ -74,12 +74,9 @@ function isAsked(config: SwarmConfig, folder: string): boolean {
 function nextSteps(options: Parameters<typeof swarmFileLines>[0], isInFile: boolean): string {
   const folder = quoted(shownPath(options.folder));
   const lines = swarmFileLines(options).map((line) => `  ${line}`);
-  const file = shownPath(options.config.file);
+  const adding = `Add these lines to ${shownPath(options.config.file)}, replacing any existing settings with the same names:`;
   return [
-    ...(isInFile
-      ? []
-      : [`Add these lines to ${file}, replacing any existing settings with the same names:`]),
-    ...(isInFile ? [] : lines),
+    ...(isInFile ? [] : [adding, ...lines]),
     'Start the broker on this machine, or follow its README to install it:',
     `  mosquitto -c ${folder}/mosquitto.conf`,
     `  less ${folder}/README.txt`,

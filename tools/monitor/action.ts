@@ -8,8 +8,10 @@ import { startMonitorService } from '../../firmware/service/index.ts';
 import { IN_MEMORY } from '../../monitor/history/open.ts';
 import { openTargets } from '../../monitor/host/notify-targets.ts';
 import { defaultHistory, openMonitor } from '../../monitor/host/open-monitor.ts';
+import type { SwarmView } from '../../monitor/view/view.ts';
 import { mainBroker, usesHub } from '../broker/hub-settings.ts';
 import { EXIT, onStopSignal, usageError } from '../cli/errors.ts';
+import type { SwarmOptions } from '../cli/shared-options.ts';
 import { startBridge } from '../hub/bridge/relay.ts';
 import { fingerprintOf } from '../hub/monitor-files.ts';
 import { withReportedNumbers } from '../members/ask-swarm.ts';
@@ -18,9 +20,7 @@ import { sendTest, targetsOfOptions } from './notify.ts';
 import { openPageFiles } from './page-files.ts';
 import { openTokens } from './tokens.ts';
 
-interface MonitorCommand {
-  readonly config: string;
-  readonly set: readonly string[];
+interface MonitorCommand extends SwarmOptions {
   readonly http: number;
   readonly host: string;
   readonly name: readonly string[];
@@ -113,13 +113,7 @@ function ownNames(config: SwarmConfig): string[] {
   return [hostname(), local, ...(usesHub(config) ? [mainBroker(config)!.host] : [])];
 }
 
-export function brokerState({
-  up,
-  reason,
-}: {
-  readonly up: boolean;
-  readonly reason: string | null;
-}): string {
+export function brokerState({ up, reason }: Pick<SwarmView['broker'], 'up' | 'reason'>): string {
   return up ? 'connected to the broker' : `not connected to the broker: ${reason ?? 'connecting'}`;
 }
 

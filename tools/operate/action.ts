@@ -13,6 +13,7 @@ import { EXIT, ExitError, usageError } from '../cli/errors.ts';
 import { printJson, warn } from '../cli/say.ts';
 import { openCommandConnection } from '../client/connection.ts';
 import {
+  awaitResult,
   chargeFields,
   deliver,
   EXIT_CODES,
@@ -20,7 +21,6 @@ import {
   type Reply,
   whyNotReady,
 } from './deliver.ts';
-import { awaitResult } from './results.ts';
 import { findMovedRobot, findTarget, type Target, targetsOf } from './targets.ts';
 
 export async function run(typed: string, command: OperatorCommand): Promise<void> {

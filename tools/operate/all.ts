@@ -11,6 +11,7 @@ import { ExitError } from '../cli/errors.ts';
 import { printJson, say, warn } from '../cli/say.ts';
 import { type CommandConnection, openCommandConnection } from '../client/connection.ts';
 import {
+  awaitResult,
   chargeFields,
   deliver,
   EXIT_CODES,
@@ -18,7 +19,6 @@ import {
   type Reply,
   whyNotReady,
 } from './deliver.ts';
-import { awaitResult } from './results.ts';
 import { findTarget, type Target, targetsOf } from './targets.ts';
 
 interface Result extends Target, Reply {

@@ -2,14 +2,17 @@
 
 import type { SwarmConfig } from '../../firmware/config/index.ts';
 import { swarmCommand } from '../../firmware/index.ts';
-import { chargePayloadOf } from '../../firmware/telemetry/index.ts';
+import { chargePayloadOf, STATE_REFRESH_MS } from '../../firmware/telemetry/index.ts';
 import type { CommandResult, MemberCommand } from '../../monitor/server/commander.ts';
 import { hasNoTrace } from '../../monitor/server/shut-down.ts';
 import type { SwarmView } from '../../monitor/view/view.ts';
+import { parseTime } from '../../src/common/duration.ts';
 import type { OperatorVerb, RequestStatus } from '../../src/roles/index.ts';
+import { requestText } from '../../src/runtime/request-text.ts';
 import { adviceText } from '../cli/advice.ts';
 import { EXIT, type ExitCode, usageError } from '../cli/errors.ts';
 import { pollUntil } from '../cli/polling.ts';
+import { warn } from '../cli/say.ts';
 import type { SwarmOptions } from '../cli/shared-options.ts';
 import type { CommandConnection } from '../client/connection.ts';
 import type { Target } from './targets.ts';
@@ -148,4 +151,35 @@ function whyOffline(view: SwarmView, kind: Target['kind'], id: string): string |
   if (via !== null && (view.robots[via] ?? view.pads[via])?.online === false)
     return `${id} is reached through the gateway ${via}, which is offline`;
   return online === false ? `${id} is offline` : null;
+}
+
+/**
+ * `roost charge --wait`: follows a request in its robot's state, which also has a result whose event
+ * was lost. `until` is as it was sent.
+ */
+export async function awaitResult(
+  swarm: CommandConnection,
+  { id, label }: Target,
+  reply: Reply,
+  { until = '', timeoutMs }: { readonly until?: string; readonly timeoutMs: number },
+): Promise<Reply> {
+  if (reply.outcome !== 'ok') return reply;
+  const limitMs = (parseTime(until) ?? Number.POSITIVE_INFINITY) + timeoutMs + STATE_REFRESH_MS;
+  let ended: Reply | undefined;
+  let wasLate = false;
+  await pollUntil(() => {
+    const { requests = [] } = swarm.view().robots[id] ?? {};
+    const result = requests.find(({ transaction }) => transaction === reply.transaction);
+    if (!result) return false;
+    const { status } = result;
+    const text = `${label}: ${requestText(result)}`;
+    if (status === 'reached') ended = { ...reply, result };
+    if (status === 'missed' || status === 'canceled')
+      ended = { ...reply, result, outcome: status, error: text };
+    if (status === 'late' && !wasLate) warn(text);
+    wasLate = status === 'late';
+    return ended !== undefined;
+  }, limitMs);
+  const error = `${label} reported no result by the deadline`;
+  return ended ?? { ...reply, outcome: 'no-answer', error };
 }

@@ -70,7 +70,7 @@ function addVerb(program: Command, verb: OperatorVerb): void {
       .option(
         '--without <ids>',
         'with --all: skip these members (comma-separated)',
-        (text, before: string[] = []) => [...before, ...commaSeparated(text)],
+        commaSeparated,
       );
   addReplyOptions(command)
     .addHelpText('after', verb === 'release' ? RELEASE_HELP + HELP : HELP)

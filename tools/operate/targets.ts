@@ -9,6 +9,7 @@ import {
 import { commandFor } from '../../firmware/index.ts';
 import { allRobots, isPassive } from '../../src/protocol/index.ts';
 import { EXIT, ExitError, usageError } from '../cli/errors.ts';
+import type { SwarmOptions } from '../cli/shared-options.ts';
 
 export interface Target {
   readonly id: string;
@@ -16,11 +17,6 @@ export interface Target {
   readonly kind: 'robot' | 'pad' | 'bare pad';
   /** `r1`, or `Rosie (r1)`. */
   readonly label: string;
-}
-
-interface FileOptions {
-  readonly config: string;
-  readonly set: readonly string[];
 }
 
 export function targetsOf(zone: SwarmConfig): Target[] {
@@ -40,7 +36,7 @@ export function targetsOf(zone: SwarmConfig): Target[] {
 export function findTarget(
   zones: readonly SwarmConfig[],
   typed: string,
-  { config, set }: FileOptions,
+  { config, set }: SwarmOptions,
 ): Target {
   const id = resolveMemberId(config, typed, set);
   const target = zones.flatMap(targetsOf).find((one) => one.id === id);
@@ -53,7 +49,7 @@ export function findTarget(
 export function findMovedRobot(
   zones: readonly SwarmConfig[],
   target: Target,
-  command: FileOptions & { readonly moved?: string | undefined },
+  command: SwarmOptions & { readonly moved?: string | undefined },
 ): string | undefined {
   if (command.moved === undefined) return undefined;
   const membersWith = ({ id }: Target): Target[] =>

@@ -55,8 +55,7 @@ export function fleetBatteries(
   return fleetLayers(config, option, count).map((layers) => {
     if (layers.length === 0) return undefined;
     const key = JSON.stringify(merged(layers));
-    if (!known.has(key)) known.set(key, read(layers));
-    return known.get(key);
+    return known.getOrInsertComputed(key, () => read(layers));
   });
 }
 

@@ -26,13 +26,8 @@ export async function capacityWarnings(
   if (!config.batteries) {
     const isSimulated = robots.every(({ id }) => config.boards.get(id)!.kind === 'virtual');
     if (isSimulated) return [];
-    return [
-      ...missingPresetWarnings(config),
-      ...(await shortages(
-        config,
-        robots.map(() => undefined),
-      )),
-    ];
+    const unknown = robots.map(() => undefined);
+    return [...missingPresetWarnings(config), ...(await shortages(config, unknown))];
   }
   const { batteryWarnings, checkedLogs, fleetBatteries, logBytes } = await import('./battery.ts');
   try {

@@ -15,7 +15,7 @@ import {
 import { ALL_FAULTS } from '../../sim/faults/index.ts';
 import { type BatteryLog, forecastsText, logsOf, logText } from '../../sim/file/index.ts';
 import { EXIT, usageError } from '../cli/errors.ts';
-import { say } from '../cli/say.ts';
+import { printJson, say } from '../cli/say.ts';
 import { advise, NO_ADVICE } from './advice/advise.ts';
 import { runCampaign } from './campaign.ts';
 import { capacityOf } from './capacity.ts';
@@ -46,12 +46,12 @@ interface SimCommand extends ScenarioFlags, Outputs {
   readonly json?: boolean;
 }
 
+const MIXED_PARTS: readonly MixedPart[] = ['robots', 'pads', 'guard', 'speed', 'timing'];
+
 /** Sets exit code 6 if an invariant was violated. */
 export async function run(command: SimCommand): Promise<void> {
-  if (command.merge) {
-    printSummary(mergeFiles(command.merge), { allFaults: true }, command.json ?? false);
-    return;
-  }
+  if (command.merge)
+    return printSummary(mergeFiles(command.merge), { allFaults: true }, command.json ?? false);
   const path = command.scenario ?? null;
   const plan = planOf(path, command);
   const { scenario, seeds: range, assumptions } = plan;
@@ -75,7 +75,7 @@ export async function run(command: SimCommand): Promise<void> {
     scenario,
     zones: plan.swarm?.zones,
     historyMs: keepsHistory ? scenario.forMs : undefined,
-    given: isMixed ? givenParts(command) : null,
+    given: isMixed ? MIXED_PARTS.filter((part) => command[part] !== undefined) : null,
     mix: command.mix,
     commit: commitOf(import.meta.dirname),
     command: commandOf(path, command, isMixed),
@@ -210,11 +210,8 @@ function printSummary(
   logs: readonly BatteryLog[] = [],
 ): void {
   const batteryLogs = logs.length > 0 ? logs.map((log) => log.summary) : undefined;
-  process.stdout.write(
-    json
-      ? `${JSON.stringify({ ...jsonOf(summary, about), batteryLogs })}\n`
-      : summaryText(summary, about),
-  );
+  if (json) printJson({ ...jsonOf(summary, about), batteryLogs });
+  else process.stdout.write(summaryText(summary, about));
   if (!json && about.overview && logs.length > 0)
     process.stdout.write(`\n${forecastsText(logs)}\n`);
   process.exitCode = summary.failures.length > 0 ? EXIT.promise : EXIT.done;
@@ -235,16 +232,6 @@ function commandOf(path: string | null, command: SimCommand, isMixed: boolean): 
   const template = repeatCommand(path, command, 0);
   const mix = command.mix ? ` --mix ${command.mix}` : '';
   return template.replace('--seed 0', isMixed ? `--seeds {seed}..{seed}${mix}` : '--seed {seed}');
-}
-
-function givenParts(command: SimCommand): MixedPart[] {
-  const parts: MixedPart[] = [];
-  if (command.robots !== undefined) parts.push('robots');
-  if (command.pads !== undefined) parts.push('pads');
-  if (command.guard !== undefined) parts.push('guard');
-  if (command.speed !== undefined) parts.push('speed');
-  if (command.timing !== undefined) parts.push('timing');
-  return parts;
 }
 
 /** A short hash, with `-dirty` for uncommitted changes. Null outside a checkout. */

@@ -88,15 +88,7 @@ async function inThreads<Result>(
   next: () => Job | null,
   note: (result: Result, job: Job) => void,
 ): Promise<void> {
-  await Promise.all(Array.from({ length: count }, () => runThread(task, next, note)));
-}
-
-function runThread<Result>(
-  task: SeedTask,
-  next: () => Job | null,
-  note: (result: Result, job: Job) => void,
-): Promise<void> {
-  return new Promise((resolve, reject) => {
+  const runThread = (resolve: () => void, reject: (error: Error) => void): void => {
     const worker = new Worker(new URL('./worker.ts', import.meta.url), { workerData: task });
     let job = next();
     worker.on('message', (result: Result) => {
@@ -107,5 +99,6 @@ function runThread<Result>(
     worker.on('error', reject);
     worker.on('exit', () => resolve());
     worker.postMessage(job);
-  });
+  };
+  await Promise.all(Array.from({ length: count }, () => new Promise<void>(runThread)));
 }

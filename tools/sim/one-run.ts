@@ -15,7 +15,7 @@ import {
 import { formatDuration, plural } from '../../src/common/format.ts';
 import { allRobots, memberIds as rosterIds } from '../../src/protocol/index.ts';
 import type { TraceRecord } from '../../src/runtime/trace.ts';
-import { speedNotes } from './fleet-text.ts';
+import { speedNotes } from './overview.ts';
 import { advance, type OnProgress } from './run-seed.ts';
 
 export interface Outputs {

@@ -1,10 +1,15 @@
-/** What a run of real robots reports in addition to its summary: figures, advice and assumptions. */
+/** What a run reports about its fleet: figures, advice, assumptions, and a table of the robots. */
 
 import { compareIds } from '../../monitor/view/format.ts';
-import { formatShare } from '../../sim/campaign/index.ts';
+import {
+  type FleetFigures,
+  formatShare,
+  type PadFigures,
+  type RobotFigures,
+} from '../../sim/campaign/index.ts';
 import type { ZoneHistory } from '../../sim/history/index.ts';
-import type { ZoneCapacity } from '../../sim/report/index.ts';
-import { formatCount } from '../../src/common/format.ts';
+import { columns, quantile, type ZoneCapacity } from '../../sim/report/index.ts';
+import { formatCount, formatDuration } from '../../src/common/format.ts';
 import { MINUTES_PER_DAY, WEEKDAYS } from '../../src/roles/charging/index.ts';
 import { withInvokedCommand } from '../cli/say.ts';
 import type { Advice } from './advice/advise.ts';
@@ -44,8 +49,16 @@ export function figuresOf(zones: readonly ZoneHistory[]): Figure[] {
   return figures;
 }
 
+export function overviewLines(overview: Overview): string[] {
+  const verdicts = overview.capacity.flatMap(({ verdict, reasons }) => [
+    verdict,
+    `  ${reasons.join('; ')}`,
+  ]);
+  return [...deadlineLines(overview.zones), '', ...verdicts, ...adviceLines(overview)];
+}
+
 /** One line for each deadline, with the true levels. */
-export function deadlineLines({ zones }: Overview): string[] {
+function deadlineLines(zones: readonly ZoneHistory[]): string[] {
   const results = zones.flatMap(({ deadlines }) => deadlines);
   return [...Map.groupBy(results, ({ minute }) => minute)].map(([minute, all], index) => {
     const levels = all
@@ -59,11 +72,7 @@ export function deadlineLines({ zones }: Overview): string[] {
   });
 }
 
-export function capacityLines({ capacity }: Overview): string[] {
-  return ['', ...capacity.flatMap(({ verdict, reasons }) => [verdict, `  ${reasons.join('; ')}`])];
-}
-
-export function adviceLines({ problems, advice, adviceNote }: Advice): string[] {
+function adviceLines({ problems, advice, adviceNote }: Advice): string[] {
   if (problems.length === 0) return [];
   return [
     '',
@@ -77,6 +86,81 @@ export function adviceLines({ problems, advice, adviceNote }: Advice): string[] 
   ];
 }
 
-export function assumptionLines({ assumptions }: Overview): string[] {
-  return ['', 'the simulation assumes:', ...assumptions.map((text) => `- ${text}`)];
+/** With more robots or pads than this, only the worst are listed. */
+const SHOWN = 12;
+const WORST = 5;
+
+/**
+ * The results per robot and pad: all of a small swarm, and the worst of a large one.
+ *
+ * `speed` is the speed-up of the simulated bodies. With `histories`, the table shows how long a
+ * robot stood still instead of how long it was queued, because a queued robot may keep working.
+ */
+export function fleetLines(
+  figures: FleetFigures,
+  speed: number,
+  histories: readonly ZoneHistory[] = [],
+): string[] {
+  const { pads } = figures;
+  const robots = figures.robots.map((robot) => {
+    const history = histories.find(({ zone }) => zone === robot.zone);
+    const stopMs = history?.robots.find(({ id }) => id === robot.id)?.longestStopMs;
+    return { ...robot, longestWaitMs: stopMs ?? robot.longestWaitMs };
+  });
+  const head = [
+    'robot',
+    histories.length > 0 ? 'longest stop' : 'longest wait',
+    'lowest battery',
+    'at work',
+  ];
+  if (robots.length === 0) return [];
+  const isZoned = new Set(robots.map(({ zone }) => zone)).size > 1;
+  const nameOf = ({ zone, id }: RobotFigures | PadFigures): string =>
+    isZoned ? `${id} in ${zone}` : id;
+  const rows = shownRobots(robots).map((robot) => rowOf(nameOf(robot), robot));
+  if (rows.length < robots.length) rows.push(medianOf(robots));
+  return ['', ...columns(head, rows).split('\n'), padsLine(pads, nameOf), ...speedNotes(speed)];
+}
+
+export function speedNotes(speed: number): string[] {
+  const note = `the robots ran at ${speed} times real speed; multiply the waiting times by ${speed} for real robots`;
+  return speed === 1 ? [] : [note];
+}
+
+function shownRobots(robots: readonly RobotFigures[]): readonly RobotFigures[] {
+  if (robots.length <= SHOWN) return robots;
+  return [...robots].sort((a, b) => b.longestWaitMs - a.longestWaitMs).slice(0, WORST);
+}
+
+type Shown = Pick<RobotFigures, 'longestWaitMs' | 'lowestBattery' | 'workShare'>;
+
+function rowOf(name: string, { longestWaitMs, lowestBattery, workShare }: Shown): string[] {
+  const battery = lowestBattery === null ? 'unknown' : `${Math.round(lowestBattery)} %`;
+  return [name, formatDuration(longestWaitMs), battery, percent(workShare)];
+}
+
+function medianOf(robots: readonly RobotFigures[]): string[] {
+  const batteries = robots.flatMap(({ lowestBattery }) => lowestBattery ?? []);
+  const median = (values: readonly number[]): number => quantile(values, 0.5);
+  return rowOf(`median of ${robots.length}`, {
+    longestWaitMs: median(robots.map(({ longestWaitMs }) => longestWaitMs)),
+    lowestBattery: batteries.length === 0 ? null : median(batteries),
+    workShare: median(robots.map(({ workShare }) => workShare)),
+  });
+}
+
+function padsLine(pads: readonly PadFigures[], nameOf: (pad: PadFigures) => string): string {
+  const busiest = [...pads].sort((a, b) => b.busyShare - a.busyShare).slice(0, WORST);
+  const shown = pads.length <= SHOWN ? pads : busiest;
+  const list = shown.map((pad) => `${nameOf(pad)} ${percent(pad.busyShare)}`).join(', ');
+  if (shown.length === pads.length) return `pad utilization: ${list}`;
+  const median = quantile(
+    pads.map(({ busyShare }) => busyShare),
+    0.5,
+  );
+  return `utilization of the busiest of ${pads.length} pads: ${list}; median ${percent(median)}`;
+}
+
+function percent(share: number): string {
+  return `${Math.round(100 * share)} %`;
 }

@@ -200,45 +200,22 @@ const NO_STALLS: OptionSetting = {
 
 /** Converts the scenario options to settings, and ignores all other options. */
 function settingsOf(flags: ScenarioFlags): OptionSetting[] {
-  const { seed = flags.seeds?.from, for: forMs, faults } = flags;
-  const given: readonly (readonly [key: OptionSetting['path'][0], value: unknown])[] = [
-    ['seed', seed],
-    ...PLAIN.map((key) => [key, flags[key]] as const),
-    ['for', forMs === undefined ? undefined : formatExactDuration(forMs)],
-    ['faults', faults === undefined ? undefined : faultNames(faults)],
+  const { seed = flags.seeds?.from, faults, stallFor, dockedLease } = flags;
+  const time = (ms?: number) => (ms === undefined ? ms : formatExactDuration(ms));
+  const leaseMs = dockedLease && Math.round(dockedLease);
+  const settings = [
+    settingOf(['seed'], 'seed', seed),
+    ...PLAIN.map((key) => settingOf([key], key, flags[key])),
+    settingOf(['for'], 'for', time(flags.for)),
+    settingOf(['faults'], 'faults', faults && faultNames(faults)),
+    ...(flags.stalls === false ? [NO_STALLS] : []),
+    settingOf(['copiesPerSecond'], 'copies-per-second', flags.copiesPerSecond),
+    // These set one key of a mapping and keep its others, so they apply after `--timing`.
+    settingOf(['stalls', 'every'], 'stall-every', time(flags.stallEvery)),
+    settingOf(['stalls', 'for'], 'stall-for', stallFor?.map(formatExactDuration).join('..')),
+    settingOf(['timing', 'dockedLeaseMs'], 'docked-lease', leaseMs, time(dockedLease)),
   ];
-  const whole = given
-    .filter(([, value]) => value !== undefined)
-    .map(([key, value]) => settingOf([key], key, value));
-  return [...whole, ...(flags.stalls === false ? [NO_STALLS] : []), ...nestedSettings(flags)];
-}
-
-/** Options that set one key of a mapping and keep its others. They apply after `--timing`. */
-function nestedSettings({
-  copiesPerSecond,
-  stallEvery,
-  stallFor,
-  dockedLease,
-}: ScenarioFlags): OptionSetting[] {
-  const settings: OptionSetting[] = [];
-  if (copiesPerSecond !== undefined)
-    settings.push(settingOf(['copiesPerSecond'], 'copies-per-second', copiesPerSecond));
-  if (stallEvery !== undefined)
-    settings.push(settingOf(['stalls', 'every'], 'stall-every', formatExactDuration(stallEvery)));
-  if (stallFor !== undefined)
-    settings.push(
-      settingOf(['stalls', 'for'], 'stall-for', stallFor.map(formatExactDuration).join('..')),
-    );
-  if (dockedLease !== undefined)
-    settings.push(
-      settingOf(
-        ['timing', 'dockedLeaseMs'],
-        'docked-lease',
-        Math.round(dockedLease),
-        formatExactDuration(dockedLease),
-      ),
-    );
-  return settings;
+  return settings.filter(({ value }) => value !== undefined);
 }
 
 function settingOf(

@@ -130,7 +130,7 @@ export function summarizeParts(
 ): Summary {
   const notChecked = new Map<string, UncheckedGuarantee>();
   for (const unchecked of parts.flatMap((part) => part.notChecked))
-    if (!notChecked.has(unchecked.promise)) notChecked.set(unchecked.promise, unchecked);
+    notChecked.getOrInsert(unchecked.promise, unchecked);
   return summaryOf(combineResults(parts.map(({ result }) => result)), {
     seed,
     commit: task.commit,

@@ -20,20 +20,15 @@ import {
   formatValue,
   plural,
 } from '../../src/common/format.ts';
-import { fleetLines } from './fleet-text.ts';
-import {
-  adviceLines,
-  assumptionLines,
-  capacityLines,
-  deadlineLines,
-  type Overview,
-} from './overview.ts';
+import { fleetLines, type Overview, overviewLines } from './overview.ts';
 
 /** From this many runs on, a campaign is expected to have visited the rare states. */
 const CAMPAIGN_RUNS = 100;
 
 /** An ordinary handover leaves a pad empty for less than this, which is not worth a line. */
 const HANDOVER_MS = 10_000;
+
+const FALSE_READY = 'a robot was reported ready with too little charge for its job';
 
 const LABEL_WIDTH = 20;
 const VALUE_WIDTH = 7;
@@ -72,9 +67,7 @@ export function summaryText(
   const length = formatDuration((1000 * simulatedSeconds) / seeds);
   const lines = [
     ...outcomeLines(summary, overview),
-    ...(overview
-      ? [...deadlineLines(overview), ...capacityLines(overview), ...adviceLines(overview)]
-      : []),
+    ...(overview ? overviewLines(overview) : []),
     '',
     `${plural(seeds, 'run')} of ${length}${seeds === 1 ? '' : ' on average'}: ${verdicts(summary)}`,
     ...summary.notChecked.map(notCheckedLine(seeds)),
@@ -89,7 +82,8 @@ export function summaryText(
     lines.push(...rareStates(summary), transitionsLine(summary));
   if (overview && seeds > 1)
     lines.push('to see waiting times and advice, run a single seed with --seed');
-  if (overview) lines.push(...assumptionLines(overview));
+  if (overview)
+    lines.push('', 'the simulation assumes:', ...overview.assumptions.map((text) => `- ${text}`));
   return `${lines.join('\n')}\n`;
 }
 
@@ -102,22 +96,16 @@ function outcomeLines(summary: Summary, overview: Overview | undefined): string[
     row('dockings', outcomes.dockings),
     row('charges completed', outcomes.chargesCompleted),
     row('charges interrupted', outcomes.chargesInterrupted),
-    ...describeCauses(summary).map(([cause, count]) => `${row('', count)}  ${cause}`),
+    ...describeCauses(summary).map(([cause, count]) => row('', count, cause)),
     row('empty batteries', outcomes.ranEmpty),
-    ...(outcomes.avoidablyEmpty
-      ? [`${row('', outcomes.avoidablyEmpty)}  avoidable with an ideal central dispatcher`]
-      : []),
-    ...(outcomes.falseReady > 0
-      ? [
-          `${row('false ready', outcomes.falseReady)}  a robot was reported ready with too little charge for its job`,
-        ]
-      : []),
-    ...(outcomes.falseAlarms > 0 ? [row('false alarms', outcomes.falseAlarms)] : []),
-    ...(outcomes.sentToOccupiedPad ? [row('sent onto a robot', outcomes.sentToOccupiedPad)] : []),
-    ...exceptionLines(summary),
-    ...(outcomes.personNeeded
-      ? [`${row('a person was needed', outcomes.personNeeded)}  to free a pad`]
-      : []),
+    ...unlessZero('', outcomes.avoidablyEmpty, 'avoidable with an ideal central dispatcher'),
+    ...unlessZero('false ready', outcomes.falseReady, FALSE_READY),
+    ...unlessZero('false alarms', outcomes.falseAlarms),
+    ...unlessZero('sent onto a robot', outcomes.sentToOccupiedPad),
+    ...describeExceptions(summary).map(([text, count], at) =>
+      row(at === 0 ? 'exceptions' : '', count, text),
+    ),
+    ...unlessZero('a person was needed', outcomes.personNeeded, 'to free a pad'),
     ...closedPadLines(summary),
     ...atWork,
     ...(overview?.figures.map(([label, value]) => row(label, value)) ?? []),
@@ -133,15 +121,8 @@ function closedPadLines({ outcomes }: Summary): string[] {
   const { closedPadMs = 0, longestClosedPadMs = 0 } = outcomes;
   if (longestClosedPadMs < HANDOVER_MS) return [];
   const longest = formatDuration(longestClosedPadMs);
-  return [
-    `${row('empty pad closed', formatDuration(closedPadMs))}  while a robot was waiting, at most ${longest} at a time`,
-  ];
-}
-
-function exceptionLines(summary: Summary): string[] {
-  return describeExceptions(summary).map(
-    ([text, count], index) => `${row(index === 0 ? 'exceptions' : '', count)}  ${text}`,
-  );
+  const note = `while a robot was waiting, at most ${longest} at a time`;
+  return [row('empty pad closed', formatDuration(closedPadMs), note)];
 }
 
 function detailLines(summary: Summary): string[] {
@@ -162,8 +143,13 @@ function wearLines({ disk, simulatedSeconds, seeds }: Summary): string[] {
   return [`disk: ${flushes} (${formatBytes(disk.bytesPerDay)}) per day on the busiest member`];
 }
 
-function row(label: string, value: number | string): string {
-  return `${label.padEnd(LABEL_WIDTH)}${formatValue(value).padStart(VALUE_WIDTH)}`;
+function row(label: string, value: number | string, note?: string): string {
+  const cells = `${label.padEnd(LABEL_WIDTH)}${formatValue(value).padStart(VALUE_WIDTH)}`;
+  return note === undefined ? cells : `${cells}  ${note}`;
+}
+
+function unlessZero(label: string, count = 0, note?: string): string[] {
+  return count > 0 ? [row(label, count, note)] : [];
 }
 
 function notCheckedLine(seeds: number): (unchecked: UncheckedGuarantee) => string {
@@ -174,15 +160,11 @@ function notCheckedLine(seeds: number): (unchecked: UncheckedGuarantee) => strin
 function verdicts(summary: Summary): string {
   const { failures } = summary;
   if (failures.length === 0) return verdictText(summary);
-  const counts = (['crash', 'safety', 'liveness'] as const)
-    .map((verdict) => ({
-      verdict,
-      count: failures.filter(({ promise }) => verdictOf(promise) === verdict).length,
-    }))
-    .filter(({ count }) => count > 0)
-    .map(({ verdict, count }) =>
-      plural(count, verdict === 'crash' ? 'internal error' : `${verdict} violation`),
-    );
+  const byVerdict = Object.groupBy(failures, ({ promise }) => verdictOf(promise));
+  const counts = (['crash', 'safety', 'liveness'] as const).flatMap((verdict) => {
+    const name = verdict === 'crash' ? 'internal error' : `${verdict} violation`;
+    return byVerdict[verdict] ? plural(byVerdict[verdict].length, name) : [];
+  });
   const failed = `${formatCount(failures.length)} failed (${counts.join(', ')})`;
   const warning = outcomeWarning(summary);
   return warning === null ? failed : `${failed}; ${warning}`;

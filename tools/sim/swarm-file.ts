@@ -70,7 +70,7 @@ const WIFI_COPIES_PER_SECOND = 2000;
  */
 export function swarmZones(path: string, flags: ScenarioFlags, base: Scenario): SwarmZone[] {
   for (const [name, instead] of Object.entries(REFUSED))
-    if (name in flags) refuse(`--${name} does not apply to a swarm file: ${instead}`);
+    if (name in flags) throw usageError(`--${name} does not apply to a swarm file: ${instead}`);
   const { timing, dockedLease } = flags;
   const set = [
     ...(timing === undefined ? [] : [`timing.profile=${timing}`]),
@@ -124,10 +124,6 @@ export function swarmZones(path: string, flags: ScenarioFlags, base: Scenario): 
   });
 }
 
-function refuse(message: string): never {
-  throw usageError(message);
-}
-
 /** The swarm after all its additions, with the numbers of robots and pads that the options ask for. */
 function rosterOf({ roster }: SwarmConfig, flags: ScenarioFlags): Roster {
   const ids = new Set([...allRobots(roster), ...roster.pads].map(({ id }) => id));
@@ -151,7 +147,7 @@ function rosterOf({ roster }: SwarmConfig, flags: ScenarioFlags): Roster {
     pads.push({ ...pads.at(-1)!, id: nextId(pads.at(-1)!.id) });
   const corridors = entries.filter(({ id }) => pads.some(({ through }) => through?.includes(id)));
   if (pads.length + corridors.length > MAX_PADS)
-    refuse(
+    throw usageError(
       `--pads ${pads.length}: a zone can have at most ${MAX_PADS} pads and corridors in total`,
     );
   const visitors = robots.filter(({ visitor }) => visitor);
@@ -182,11 +178,11 @@ function linksOf(config: SwarmConfig, asked: RadioName | undefined): Partial<Sce
   const serial = serialLink(config.links) ? [config.timingProfile] : [];
   const isNetwork = asked === 'lan' || asked === 'wifi';
   if (isNetwork && networks.length === 0)
-    refuse(
+    throw usageError(
       `--radio ${asked} applies to MQTT and UDP links, but this swarm has only a serial radio`,
     );
   if (asked !== undefined && !isNetwork && asked !== serial[0])
-    refuse(
+    throw usageError(
       `--radio ${asked}: with a swarm file, --radio must be lan or wifi and applies to MQTT and UDP links; ` +
         'to simulate a serial radio, add it under radio in the file',
     );
@@ -220,7 +216,7 @@ function chargingOf(config: SwarmConfig, roster: Roster): Partial<Scenario> {
       own.pads?.includes(pad.id) || isNew(pad) ? [index] : [],
     );
     if (own.pads && pads.length === 0)
-      refuse(
+      throw usageError(
         `${id} fits none of the remaining pads, because it needs ${own.pads.join(' or ')}; increase --pads`,
       );
     const levels = { requestBelow, topUpBelow, chargeTo, criticalBelow, emptyAt, offDock };
@@ -248,11 +244,11 @@ function timingOf(config: SwarmConfig, roster: Roster, given: Partial<Timing>): 
 
 function validateFaults({ faults, visitors }: Scenario): void {
   if (faults.includes('change-members'))
-    refuse(
+    throw usageError(
       '--faults change-members requires robots that are not members yet; use it without a swarm file',
     );
   if (faults.includes('travel') && visitors === 0)
-    refuse('--faults travel requires a robot with visitor: true in every simulated zone');
+    throw usageError('--faults travel requires a robot with visitor: true in every simulated zone');
 }
 
 function assumptionsOf(config: SwarmConfig, scenario: Scenario): string[] {

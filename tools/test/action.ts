@@ -1,14 +1,16 @@
 /** `roost test`: runs the owner's program on the floor, once for each seed. */
 
 import { accessSync, constants, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { availableParallelism, tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
+import { Worker } from 'node:worker_threads';
 import { pathArgument, quoted } from '../../firmware/index.ts';
 import { type Faults, MISHAP_KINDS, type Mishap, planMishaps } from '../../sim/index.ts';
 import { formatExactDuration } from '../../sim/scenario/index.ts';
 import {
   isVirtual,
   renderReplay,
+  runSeed,
   type SeedPlan,
   type SeedResult,
   type Setup,
@@ -21,7 +23,6 @@ import { EXIT, onStopSignal } from '../cli/errors.ts';
 import { printJson, say, withInvokedCommand } from '../cli/say.ts';
 import { progressOn } from '../sim/progress.ts';
 import type { SeedRange } from '../sim/scenario-options.ts';
-import { runSeeds } from './run-seeds.ts';
 import { loadSetup, type SetupOptions } from './setup.ts';
 
 interface TestCommand extends SetupOptions {
@@ -173,12 +174,51 @@ function failureLines({ seed, failure, mishaps, log }: SeedResult, repeat: strin
 function totalLine(runs: readonly TestRun[]): string {
   const total = (count: (run: TestRun) => number): number => sum(runs.map(count));
   const failed = total(({ failure }) => Number(failure !== null));
-  const counts = `${plural(
-    total(({ charges }) => charges),
-    'charge',
-  )} and ${plural(
-    total(({ mishaps }) => mishaps.length),
-    'mishap',
-  )}`;
+  const charges = total((run) => run.charges);
+  const mishaps = total((run) => run.mishaps.length);
+  const counts = `${plural(charges, 'charge')} and ${plural(mishaps, 'mishap')}`;
   return `${runs.length - failed} passed, ${failed} failed, with ${counts} in ${formatDuration(1000 * total(({ seconds }) => seconds))}`;
+}
+
+interface SeedListener {
+  /** The share of a running seed that is done. */
+  onProgress(seed: number, share: number): void;
+  onResult(result: SeedResult): void;
+}
+
+/** In real time, a program mostly waits. */
+const PROGRAMS_PER_CORE = 12;
+
+/** Runs several seeds at once: in virtual time on threads, and in real time side by side. */
+async function runSeeds(
+  setup: Setup,
+  plans: IteratorObject<SeedPlan>,
+  count: number,
+  { onProgress, onResult }: SeedListener,
+): Promise<void> {
+  const isThreaded = isVirtual(setup);
+  const cores = availableParallelism();
+  const lanes = isThreaded ? cores : Math.ceil((cores * PROGRAMS_PER_CORE) / setup.robots.length);
+  const lane = async (): Promise<void> => {
+    await using worker = isThreaded
+      ? new Worker(new URL('./worker.ts', import.meta.url), { workerData: setup })
+      : null;
+    for (const plan of plans) {
+      const show = (share: number): void => onProgress(plan.seed, share);
+      onResult(await (worker ? runOn(worker, plan, show) : runSeed(setup, plan, show)));
+    }
+  };
+  await Promise.all(Array.from({ length: Math.min(lanes, count) }, lane));
+}
+
+function runOn(
+  worker: Worker,
+  plan: SeedPlan,
+  onProgress: (share: number) => void,
+): Promise<SeedResult> {
+  const { promise, resolve, reject } = Promise.withResolvers<SeedResult>();
+  const hear = (message: number | SeedResult): void =>
+    typeof message === 'number' ? onProgress(message) : resolve(message);
+  worker.on('message', hear).on('error', reject).postMessage(plan);
+  return promise.finally(() => worker.off('message', hear).off('error', reject));
 }

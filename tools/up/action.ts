@@ -1,16 +1,21 @@
 /** `roost up`: runs every member of a swarm file that can run on this machine, until stopped. */
 
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { availableMemory } from 'node:process';
 import { bodyOf } from '../../firmware/body/index.ts';
 import {
+  type BoardConfig,
+  configError,
   loadZones,
   resolveMemberId,
   type SwarmConfig,
   shownPath,
   statesOf,
+  writeNewKey,
 } from '../../firmware/config/index.ts';
-import { onFile } from '../../firmware/index.ts';
+import { onFile, quoted } from '../../firmware/index.ts';
 import { transportOf } from '../../firmware/radio/index.ts';
 import { telemetryUrls } from '../../firmware/telemetry/index.ts';
 import { isPassive, listedRobots } from '../../src/protocol/index.ts';
@@ -30,7 +35,7 @@ import { readyBrokers } from './brokers.ts';
 import { type Choice, chooseMembers } from './choose.ts';
 import { openPage } from './page.ts';
 import { endWith, runSwarm } from './run-swarm.ts';
-import { prepareTrial } from './trial.ts';
+import { announceTrial, forgetRealSwarm } from './running-trial.ts';
 
 interface UpCommand extends Answers, SwarmOptions {
   /** The members to start. Empty means all. */
@@ -112,15 +117,6 @@ function lostMajority({ config, lock, removed }: MembersPlan): string[] {
   const local = [...statesOf(config, robots).keys()];
   const gone = local.filter((id) => removed.includes(id));
   return 2 * gone.length >= local.length ? gone : [];
-}
-
-async function asTrial(file: string, zones: readonly SwarmConfig[], given: readonly string[]) {
-  const trial = await prepareTrial(file, zones);
-  say(
-    `running a private trial on this computer; add --trial to commands for it. To run the swarm on its boards, stop the trial and use: roost flash --all${onFile(file)}`,
-  );
-  const set = [...given, ...trial.set];
-  return { set, zones: loadZones(file, { set }), ears: [trial.broker] };
 }
 
 /** Gives a swarm without telemetry a private broker, so that this process can show its state. */
@@ -208,4 +204,54 @@ async function updateMembers(run: UpRun): Promise<ExitError | null> {
   if (failures.length === 0) return null;
   if (isUseless) run.stop();
   return new ExitError(failures.join('\n'), EXIT.timeout);
+}
+
+/**
+ * The members of a swarm with a hub run on boards, so `roost up` runs a separate swarm instead. Its
+ * name, key, broker and state differ, so no board hears it, and members.lock does not apply to it.
+ *
+ * Throws ConfigError if the trial would control hardware. Its files last until the process exits.
+ */
+export async function asTrial(
+  file: string,
+  zones: readonly SwarmConfig[],
+  given: readonly string[],
+) {
+  const [real] =
+    zones.flatMap(({ boards }) => [...boards]).find(([, board]) => !suitsTrial(board)) ?? [];
+  if (real !== undefined)
+    throw configError(
+      shownPath(zones[0]!.file),
+      `a swarm with a hub runs on its boards, and a trial on this computer cannot use the hardware of ${real}`,
+      `start the swarm with roost flash --all${onFile(file)}, or simulate it with roost sim -c ${quoted(file)}`,
+    );
+  const folder = mkdtempSync(join(tmpdir(), 'roost-trial-'));
+  process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
+  const key = join(folder, 'swarm.key');
+  writeNewKey(key);
+  forgetRealSwarm();
+  const broker = await startBroker('127.0.0.1', 0);
+  const settings = {
+    swarm: zones[0]!.swarm === 'trial' ? 'trial-2' : 'trial',
+    key: { file: key },
+    state: join(folder, 'state'),
+    radio: { mqtt: broker.url },
+    telemetry: { mqtt: broker.url, homeAssistant: false },
+    broker: {},
+  };
+  const own = Object.entries(settings).map(([name, value]) => `${name}=${JSON.stringify(value)}`);
+  if (!(await announceTrial(file, own))) {
+    await broker.close();
+    throw configError(shownPath(zones[0]!.file), 'a trial is already running', 'stop it first');
+  }
+  say(
+    `running a private trial on this computer; add --trial to commands for it. To run the swarm on its boards, stop the trial and use: roost flash --all${onFile(file)}`,
+  );
+  const set = [...given, ...own];
+  return { set, zones: loadZones(file, { set }), ears: [broker] };
+}
+
+/** A smart plug or a ROS robot would obey the trial over the network, while the real swarm uses it. */
+function suitsTrial(board: BoardConfig): boolean {
+  return ['virtual', 'program'].includes(board.kind);
 }

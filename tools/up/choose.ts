@@ -25,7 +25,7 @@ import {
 } from '../../firmware/radio/index.ts';
 import { hasController, listedPads, listedRobots } from '../../src/protocol/index.ts';
 import { mayOpen, whoRuns } from '../doctor/machine.ts';
-import type { Launched } from './launch.ts';
+import type { Launched } from './supervisor.ts';
 
 export interface Choice {
   readonly here: readonly Launched[];
@@ -90,12 +90,9 @@ export async function chooseMembers(
   machine: Machine = HERE,
 ): Promise<Choice> {
   const all = new Map<string, Candidate>();
-  for (const config of request.zones) {
-    for (const candidate of candidatesOf(config, request)) {
-      // A visitor appears in several zones, and chooses its starting zone itself.
-      if (!all.has(candidate.id)) all.set(candidate.id, candidate);
-    }
-  }
+  // A visitor appears in several zones, and chooses its starting zone itself.
+  for (const config of request.zones)
+    for (const candidate of candidatesOf(config, request)) all.getOrInsert(candidate.id, candidate);
   const chosen =
     request.ids.length === 0
       ? [...all.values()]
@@ -121,7 +118,7 @@ export async function chooseMembers(
     if (problems.length === config.links.length) leftOut.set(id, problems.join('; '));
     else if (sharedBoard) leftOut.set(id, shared.get(sharedBoard.path)!);
     else {
-      for (const text of problems) lostLinks.set(text, [...(lostLinks.get(text) ?? []), id]);
+      for (const text of problems) lostLinks.getOrInsert(text, []).push(id);
       if (problems.length === ports.length) needBroker.add(config.zone);
     }
   }
@@ -132,15 +129,7 @@ function candidatesOf(config: SwarmConfig, { file, set }: StartRequest): Candida
   const { roster, anonymous, state, links } = config;
   const options = ['-c', pathArgument(file), ...set.flatMap((text) => ['--set', text])];
   const named = (role: Launched['role'], id: string): Candidate => {
-    const args = idWithOptions(id, options);
-    return {
-      id,
-      role,
-      slot: id,
-      config,
-      args,
-      lock: [state, id],
-    };
+    return { id, role, slot: id, config, args: idWithOptions(id, options), lock: [state, id] };
   };
   /**
    * Each identical robot gets its own state folder and draws its own slot

@@ -13,10 +13,9 @@ import { exitText, waitSentence } from '../../src/runtime/reason-text.ts';
 import type { EventRecord } from '../../src/runtime/trace.ts';
 import { EXIT, type ExitError, fail, onStopSignal } from '../cli/errors.ts';
 import { isTerminal } from '../cli/full-screen.ts';
-import { say, warn } from '../cli/say.ts';
+import { printJson, say, warn } from '../cli/say.ts';
 import { TopScreen } from '../top/screen.ts';
-import { type Launched, launcher } from './launch.ts';
-import { Supervisor } from './supervisor.ts';
+import { type Launched, launcher, Supervisor } from './supervisor.ts';
 import { type Summary, Tally } from './tally.ts';
 
 interface SwarmRun {
@@ -146,11 +145,8 @@ export function endWith(
   json = false,
   { fields, text = '', failure }: Epilogue = {},
 ): never {
-  process.stdout.write(
-    json
-      ? `${JSON.stringify({ schemaVersion: 1, ...end, ...fields })}\n`
-      : `\n${summaryText(end)}${text}`,
-  );
+  if (json) printJson({ schemaVersion: 1, ...end, ...fields });
+  else process.stdout.write(`\n${summaryText(end)}${text}`);
   if (failure && !end.overlaps) fail(failure);
   process.exit(end.overlaps ? EXIT.promise : EXIT.done);
 }

@@ -37,11 +37,11 @@ export function measure({ robots, endMs }: ZoneHistory): Measures {
 export interface Problem {
   /** Decides which remedies are worth trying. */
   readonly cause: 'capacity' | 'network';
-  /** Lower is better. */
-  size(measures: Measures): number;
+  /** The measure of its size, and the name of that. Lower is better. */
+  readonly size: keyof Measures;
+  readonly label: string;
   isPoor(measures: Measures): boolean;
   describe(measures: Measures): string;
-  compare(before: Measures, after: Measures): string;
 }
 
 /** An occasional lost lease or trip costs little. */
@@ -51,55 +51,45 @@ function times(count: number): string {
   return count === 1 ? 'once' : `${formatCount(count)} times`;
 }
 
-function countChange(before: number, after: number): string {
-  return `from ${formatCount(before)} to ${formatCount(after)}`;
-}
-
-function shareChange(before: number, after: number): string {
-  return `from ${formatShare(before)} to ${formatShare(after)}`;
-}
-
 const PROBLEMS: readonly Problem[] = [
   {
     cause: 'capacity',
-    size: ({ ranEmpty }) => ranEmpty,
+    size: 'ranEmpty',
+    label: 'empty batteries',
     isPoor: ({ ranEmpty }) => ranEmpty > 0,
     describe: ({ ranEmpty }) => `a battery ran empty ${times(ranEmpty)}`,
-    compare: (before, after) => `empty batteries ${countChange(before.ranEmpty, after.ranEmpty)}`,
   },
   {
     cause: 'capacity',
-    size: ({ critical }) => critical,
+    size: 'critical',
+    label: 'robots at the critical level',
     isPoor: ({ critical, ranEmpty }) => critical > 0 && ranEmpty === 0,
     describe: ({ critical }) => `${plural(critical, 'robot')} reached the critical battery level`,
-    compare: (before, after) =>
-      `robots at the critical level ${countChange(before.critical, after.critical)}`,
   },
   {
     cause: 'capacity',
-    size: ({ waitShare }) => waitShare,
+    size: 'waitShare',
+    label: 'time waiting',
     isPoor: ({ waitShare }) => waitShare > MAX_WAIT_SHARE,
     describe: ({ waitShare }) =>
       `robots spent ${formatShare(waitShare)} of their time waiting for a pad`,
-    compare: (before, after) => `time waiting ${shareChange(before.waitShare, after.waitShare)}`,
   },
   {
     cause: 'capacity',
-    size: ({ tripsTimedOut }) => tripsTimedOut,
+    size: 'tripsTimedOut',
+    label: 'timed-out trips',
     isPoor: ({ tripsTimedOut, dockings }) =>
       tripsTimedOut > Math.max(1, MAX_LOST_PER_DOCKING * dockings),
     describe: ({ tripsTimedOut }) =>
       `a robot turned back ${times(tripsTimedOut)} because its trip to a pad timed out`,
-    compare: (before, after) =>
-      `timed-out trips ${countChange(before.tripsTimedOut, after.tripsTimedOut)}`,
   },
   {
     cause: 'network',
-    size: ({ leasesLost }) => leasesLost,
+    size: 'leasesLost',
+    label: 'lost leases',
     isPoor: ({ leasesLost, dockings }) => leasesLost > Math.max(1, MAX_LOST_PER_DOCKING * dockings),
     describe: ({ leasesLost }) =>
       `a robot aborted a charge or a trip to a pad ${times(leasesLost)} because its lease was not renewed in time`,
-    compare: (before, after) => `lost leases ${countChange(before.leasesLost, after.leasesLost)}`,
   },
 ];
 
@@ -118,7 +108,7 @@ export function isNearBest(before: Measures, after: Measures, best: Measures): b
   return (
     hasReserve &&
     problemsIn(after).every(
-      ({ isPoor, size }) => isPoor(best) && size(after) <= NEARLY * size(best),
+      ({ isPoor, size }) => isPoor(best) && after[size] <= NEARLY * best[size],
     )
   );
 }
@@ -132,7 +122,7 @@ export function isBetter(before: Measures, after: Measures): boolean {
   // Time at work is no guide here: a robot that ran empty gets a fresh battery without a pad.
   if (before.ranEmpty > 0 && after.ranEmpty === 0) return true;
   const problems = problemsIn(before);
-  const isReduced = problems.some(({ size }) => size(after) <= CLEAR_GAIN * size(before));
+  const isReduced = problems.some(({ size }) => after[size] <= CLEAR_GAIN * before[size]);
   const isWorse =
     after.ranEmpty > before.ranEmpty ||
     after.workShare < before.workShare - WORK_TOLERANCE ||
@@ -143,6 +133,11 @@ export function isBetter(before: Measures, after: Measures): boolean {
 /** Names every problem, whether the change solves it, leaves it or causes it. */
 export function describeEffect(before: Measures, after: Measures): string {
   const problems = PROBLEMS.filter(({ isPoor }) => isPoor(before) || isPoor(after));
-  const work = `time at work ${shareChange(before.workShare, after.workShare)}`;
-  return `this changes ${[...problems.map(({ compare }) => compare(before, after)), work].join(', ')}`;
+  const changes = [...problems, { size: 'workShare', label: 'time at work' } as const].map(
+    ({ size, label }) => {
+      const format = size.endsWith('Share') ? formatShare : formatCount;
+      return `${label} from ${format(before[size])} to ${format(after[size])}`;
+    },
+  );
+  return `this changes ${changes.join(', ')}`;
 }
