@@ -100,29 +100,17 @@ export function gaugeTexts(
 }
 
 export function levelTexts(used: readonly LeveledPart[]): string[] {
-  const when = (condition: boolean, text: string): string[] => (condition ? [text] : []);
   const isTimed = (kind: PartKind) => ofKind(used, kind).some(({ source }) => source === 'time');
   return [
-    ...when(
-      used.some(({ source }) => source === 'current'),
-      'the true level follows the logged current',
-    ),
-    ...when(isTimed('discharge'), 'the true level falls at a constant rate while the robot works'),
-    ...when(
-      isTimed('charge'),
+    used.some(({ source }) => source === 'current') && 'the true level follows the logged current',
+    isTimed('discharge') && 'the true level falls at a constant rate while the robot works',
+    isTimed('charge') &&
       'the charging current is constant until the reading peaks, and then tapers',
-    ),
-    ...when(
-      used.some((part) => depthOf(part) < 98),
+    used.some((part) => depthOf(part) < 98) &&
       'beyond the logged levels, the battery continues at the same pace to 0 and 100 %',
-    ),
-    ...when(
-      ofKind(used, 'discharge').every((part) => depthOf(part) < 40),
+    ofKind(used, 'discharge').every((part) => depthOf(part) < 40) &&
       'the working time is a rough estimate, because no discharge covers 40 %; log a longer one, or specify --work',
-    ),
-    ...when(
-      ofKind(used, 'charge').length === 0,
+    ofKind(used, 'charge').length === 0 &&
       `the log has no charge, so charges have a constant rate and take ${duration(ASSUMED_CHARGE_S)} unless you specify --charge`,
-    ),
-  ];
+  ].filter((text) => text !== false);
 }

@@ -25,8 +25,8 @@ export interface Verdict {
   readonly recoveryMs: number | null;
 }
 
-export interface Outcome extends Verdict {
-  readonly strike: InjectedFault;
+export interface Outcome<Fault extends string = InjectedFault> extends Verdict {
+  readonly strike: Fault;
 }
 
 export interface Theory {
@@ -43,7 +43,7 @@ export interface ComparedRow {
   readonly profile: string;
   /** The paper's cost: of an entry without retries, or of the worst election. */
   readonly theory: Theory;
-  readonly outcomes: readonly (Verdict & { readonly strike: string })[];
+  readonly outcomes: readonly Outcome<string>[];
   /** The group size under faults and churn. A weakness shows at any size. */
   readonly struckRobots: number;
 }
@@ -83,7 +83,7 @@ export interface Churn {
 
 /** The names of the faults whose verdict satisfies `ended`. */
 export function faultsWhere<Name extends string>(
-  { outcomes }: { readonly outcomes: readonly (Verdict & { readonly strike: Name })[] },
+  { outcomes }: { readonly outcomes: readonly Outcome<Name>[] },
   ended: (verdict: Verdict) => boolean,
 ): Name[] {
   return outcomes.filter(ended).map(({ strike }) => strike);
@@ -109,9 +109,7 @@ export type ElectionFault = keyof typeof ELECTION_FAULTS;
  * - live: in the end all live robots followed one leader.
  * - recoveryMs: the time until then, from the crash or from the end of a temporary fault.
  */
-export interface ElectionOutcome extends Verdict {
-  readonly strike: ElectionFault;
-}
+export type ElectionOutcome = Outcome<ElectionFault>;
 
 export interface ElectionRow extends ComparedRow {
   /**

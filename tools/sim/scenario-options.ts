@@ -184,7 +184,7 @@ export interface RobotFlags {
   readonly start?: { readonly typed: string; readonly minuteOfWeek: number };
 }
 
-export function addRobotOptions(command: Command): Command {
+function addRobotOptions(command: Command): Command {
   return command
     .option(
       '--work <time>',

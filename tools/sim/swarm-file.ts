@@ -255,58 +255,38 @@ function assumptionsOf(config: SwarmConfig, scenario: Scenario): string[] {
   const { boards, roster, relays, links, charging, leaveMs } = config;
   const { radio, links: others = [], stalls } = scenario;
   const kinds = allRobots(roster).map(({ id }) => boards.get(id)!);
-  const when = (condition: unknown, text: string): string[] => (condition ? [text] : []);
   const newPads = scenario.roster!.pads.filter(({ id }) => !boards.has(id));
   return [
     'robot programs and hardware drivers do not run, the settings under board.virtual are ignored, ' +
       `and every robot clears a pad in ${formatDuration(leaveMs)}${kinds.length > 1 ? ', like the slowest robot in the file' : ''}`,
-    ...when(radio === 'lan', 'the network never stalls (add stalls with --radio wifi)'),
-    ...when(
-      scenario.copiesPerSecond,
+    radio === 'lan' && 'the network never stalls (add stalls with --radio wifi)',
+    scenario.copiesPerSecond &&
       `the network forwards ${scenario.copiesPerSecond} copies of frames per second (--copies-per-second)`,
-    ),
-    ...when(
-      stalls,
-      `each member's Wi-Fi stalls for ${formatDuration(stalls?.minMs ?? 0)} to ${formatDuration(stalls?.maxMs ?? 0)} ` +
-        `about every ${formatDuration(stalls?.everyMs ?? 0)} (--stall-for, --stall-every)`,
-    ),
-    ...when(
-      links.some(({ mqtt }) => mqtt) && !scenario.faults.includes('links'),
+    stalls &&
+      `each member's Wi-Fi stalls for ${formatDuration(stalls.minMs)} to ${formatDuration(stalls.maxMs)} ` +
+        `about every ${formatDuration(stalls.everyMs)} (--stall-for, --stall-every)`,
+    links.some(({ mqtt }) => mqtt) &&
+      !scenario.faults.includes('links') &&
       'brokers never fail (add outages with --faults links)',
-    ),
-    ...when(
-      others.length > 0,
+    others.length > 0 &&
       'links fail independently, which is not true of two links on the same Wi-Fi network',
-    ),
-    ...when(serialLink(links), 'all members are in range of the serial radio'),
-    ...when(
-      config.telemetry?.gateway && !scenario.gateway,
+    serialLink(links) && 'all members are in range of the serial radio',
+    config.telemetry?.gateway &&
+      !scenario.gateway &&
       'no reports or commands travel over the radio',
-    ),
-    ...when(
-      config.anonymous && scenario.faults.length > 0,
+    config.anonymous &&
+      scenario.faults.length > 0 &&
       'identical robots never lose their disks, because there are no spare slots',
-    ),
-    ...when(relays.length > 0, `pads with relay: true do not relay frames (${relays.join(', ')})`),
-    ...when(
-      config.places.length > 0,
+    relays.length > 0 && `pads with relay: true do not relay frames (${relays.join(', ')})`,
+    config.places.length > 0 &&
       'all pads are the same distance away, regardless of their place setting',
-    ),
-    ...when(
-      roster.later?.some(({ out }) => out),
-      'robots with added: true are members from the start',
-    ),
-    ...when(
-      scenario.visitors > 0 && !scenario.faults.includes('travel'),
+    roster.later?.some(({ out }) => out) && 'robots with added: true are members from the start',
+    scenario.visitors > 0 &&
+      !scenario.faults.includes('travel') &&
       'a visitor spends the whole run in each zone that lists it',
-    ),
-    ...when(
-      newPads.length > 0,
+    newPads.length > 0 &&
       'pads added by --pads are copies of the last pad in the file and fit every robot',
-    ),
-    ...when(
-      charging.timeZone,
+    charging.timeZone &&
       `times of day are in ${charging.timeZone}, without daylight saving changes`,
-    ),
-  ];
+  ].flatMap((text) => text || []);
 }
