@@ -42,8 +42,9 @@ export interface MessageObserver {
  * Staggers the answers to one frame on a shared channel, as Roost does; otherwise they would all
  * collide. The published algorithms assume no shared channel, so staggering is our addition. Each
  * robot's messages still leave in order.
+ *
+ * `answered`: the kinds of messages that several robots answer at once.
  */
-/** `answered`: the kinds of messages that several robots answer at once. */
 export function staggerAnswers<Message extends AnyMessage, Made extends Process<Message>>(
   network: Network<Message>,
   frameMs: number,

@@ -48,14 +48,6 @@ function namesOf(robots: readonly number[]): string {
   return robots.map((robot) => `r${robot + 1}`).join(' and ');
 }
 
-/**
- * Measures false suspicions. A failure detector cannot tell a dead member from a slow one; it can
- * only wait and adapt.
- *
- * If it lengthens its timeout after each mistake, and pauses have some bound, known or not, it
- * eventually makes no more mistakes: it is eventually perfect (Chandra & Toueg 1996, figure 10).
- * The price is slower detection of real crashes.
- */
 interface Detector {
   /** Records a sign of life. */
   hear(nowMs: number): void;
@@ -106,7 +98,16 @@ interface Watched {
 const HOUR_MS = 3_600_000;
 const MAX_PAUSE_MS = 2000;
 
-/** A member sends heartbeats for some hours, pauses before about one in a hundred, and dies. */
+/**
+ * Measures false suspicions. A failure detector cannot tell a dead member from a slow one; it can
+ * only wait and adapt.
+ *
+ * If it lengthens its timeout after each mistake, and pauses have some bound, known or not, it
+ * eventually makes no more mistakes: it is eventually perfect (Chandra & Toueg 1996, figure 10).
+ * The price is slower detection of real crashes.
+ *
+ * A member sends heartbeats for some hours, pauses before about one in a hundred, and dies.
+ */
 export function watch(name: DetectorName, seed: number, hours: number): Watched {
   const random = new RandomStream(seed, 'pauses');
   const detector = DETECTORS[name]();
@@ -123,14 +124,6 @@ export function watch(name: DetectorName, seed: number, hours: number): Watched 
   }
 }
 
-/**
- * One robot cannot hear the highest-ranked robot, although all others can. No timeout fixes that.
- *
- * All robots still suspect the dead, and some live robot is suspected by none. Such detectors are
- * called eventually strong, and suffice for consensus if a majority is up (Chandra & Toueg 1996).
- * They do not suffice for Bully's rule that a robot leads if it suspects all above it, which gives
- * two leaders forever. A leader that needs a majority's votes is unique in its epoch.
- */
 const ROBOTS = 5;
 const HIGHEST = ROBOTS - 1;
 /** The robot that cannot hear the highest one. */
@@ -143,7 +136,16 @@ interface Candidate extends Process<Beat> {
   leads(): boolean;
 }
 
-/** The robots that lead after `forMs` under Bully's rule. A robot's number is its rank. */
+/**
+ * One robot cannot hear the highest-ranked robot, although all others can. No timeout fixes that.
+ *
+ * All robots still suspect the dead, and some live robot is suspected by none. Such detectors are
+ * called eventually strong, and suffice for consensus if a majority is up (Chandra & Toueg 1996).
+ * They do not suffice for Bully's rule that a robot leads if it suspects all above it, which gives
+ * two leaders forever. A leader that needs a majority's votes is unique in its epoch.
+ *
+ * The robots that lead after `forMs` under Bully's rule. A robot's number is its rank.
+ */
 export function bullies(seed: number, forMs: number): readonly number[] {
   const world = worldOf(ROBOTS, seed);
   const { schedule } = world;

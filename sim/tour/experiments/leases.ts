@@ -51,13 +51,6 @@ export function storyText(story: readonly StoryEvent[]): string {
     .join('\n');
 }
 
-/**
- * The paused-holder scenario in Roost. A robot asks the pad for admission and pauses before the
- * answer arrives. When it resumes, it finds an admission whose lease has expired.
- *
- * The robot detects this because it times the lease from its request. There is also no separate
- * lock service: the pad itself keeps the lease.
- */
 const ROBOTS = 3;
 const FIRST = 0;
 const NEXT = 1;
@@ -74,6 +67,13 @@ const STORY_EVENTS = new Set([
   'exit',
 ]);
 
+/**
+ * The paused-holder scenario in Roost. A robot asks the pad for admission and pauses before the
+ * answer arrives. When it resumes, it finds an admission whose lease has expired.
+ *
+ * The robot detects this because it times the lease from its request. There is also no separate
+ * lock service: the pad itself keeps the lease.
+ */
 export function runLateAdmission(
   crypto: Crypto,
   { seed, leaseMs, pauseMs }: PauseScenario,
