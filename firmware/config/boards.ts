@@ -9,12 +9,12 @@
 import { isAbsolute, join, resolve } from 'node:path';
 import { isArduino, MODELS } from '../../hardware/board/pins.ts';
 import type { Wiring } from '../body/kind.ts';
-import { ConfigError, type Problem } from '../settings/config-error.ts';
+import { ConfigError, orConfigError, type Problem } from '../settings/config-error.ts';
 import { type BoardLink, type BoardRole, defaultBoardFile } from '../settings/default-boards.ts';
 import type { Finding } from '../settings/finding.ts';
 import { isMapping, type Path, pathText } from '../settings/path.ts';
-import { membersOf, type WrittenMember } from '../settings/written-members.ts';
-import { type BoardOf, readBoardFile } from './board-file.ts';
+import { membersOf } from '../settings/written-members.ts';
+import { readBoardFile } from './board-file.ts';
 import type { Locations } from './locations.ts';
 
 interface MemberBoard extends Wiring {
@@ -42,85 +42,58 @@ export interface SwarmBoards {
  * which the swarm file will be used.
  */
 export function readBoards(value: unknown, now: Locations, then = now): SwarmBoards {
-  const read = new BoardReader(now, then);
   const boards = new Map<string, MemberBoard>();
-  for (const { member, path } of membersOf(value, 'robots', 'pads')) {
-    const board = read.boardOf(member, [...path, 'board'], path[0] === 'robots' ? 'robot' : 'pad');
-    if (board !== null) boards.set(pathText(path), board);
-  }
-  const problems = [...read.problems.values()].flat();
-  return { locations: then, boards, findings: read.findings, problems };
-}
-
-class BoardReader {
-  readonly findings: Finding[] = [];
+  const findings: Finding[] = [];
   /** Keyed by file, so that a problem in a shared file is reported once. */
-  readonly problems = new Map<string, readonly Problem[]>();
-  private readonly now: Locations;
-  private readonly later: Locations;
+  const problems = new Map<string, readonly Problem[]>();
 
-  constructor(now: Locations, later: Locations) {
-    this.now = now;
-    this.later = later;
-  }
-
-  /** Null for a member without a board file. */
-  boardOf(member: WrittenMember['member'], path: Path, role: BoardRole): MemberBoard | null {
-    if (!isMapping(member.board)) return null;
-    const { 'johnny-five': link, port, file: given } = member.board;
-    if (link !== 'firmata' && link !== 'gpio') return null;
-    const id = typeof member.id === 'string' ? member.id : '%id';
-    const expanded = (text: unknown) =>
-      typeof text === 'string' && text !== '' ? text.replaceAll('%id', id) : null;
-    const name = expanded(given);
-    const { now, later } = this;
-    const usual = defaultBoardFile(link, role);
-    const file = name === null ? usual : isAbsolute(name) ? name : join(now.folderOf(name), name);
-    const portPath = expanded(port);
-    return {
-      id,
-      path,
-      link,
-      port: portPath === null ? null : resolve(later.folderOf(portPath), portPath),
-      file: name === null ? usual : resolve(later.folderOf(name), name),
-      shown: name === null ? 'the default board file' : file,
-      board: this.fitting(file, path, role, link),
-    };
-  }
-
-  private fitting(file: string, path: Path, role: BoardRole, link: BoardLink) {
-    const found = boardOrError(file, role);
-    const filePath = [...path, 'file'];
-    const refuse = (also: readonly Path[], what: string, fix: string): null => {
-      this.findings.push({ path: filePath, also, what, fix });
+  const read = (file: string, path: Path, role: BoardRole, link: BoardLink): Wiring['board'] => {
+    const refuse = (what: string, fix: string, also: readonly Path[] = []): null => {
+      findings.push({ path: [...path, 'file'], also, what, fix });
       return null;
     };
+    const found = orConfigError(() => readBoardFile(file, role));
     if (found instanceof ConfigError) {
       const inside = found.problems.filter(({ line }) => line !== null);
-      this.problems.set(file, inside);
-      for (const { line, what, mend: fix } of found.problems) {
-        if (line === null) refuse([], `${file}: ${what}`, fix);
-      }
+      problems.set(file, inside);
+      for (const { line, what, mend: fix } of found.problems)
+        if (line === null) refuse(`${file}: ${what}`, fix);
       return null;
     }
     if (found.role !== role) {
       const what = `${file} is a board file for a ${found.role}, but this member is a ${role}`;
-      return refuse([], what, `use a file that contains board: ${role}`);
+      return refuse(what, `use a file that contains board: ${role}`);
     }
     const { model } = found.board;
     if (isArduino(model) === (link === 'firmata')) return found.board;
     const right = link === 'firmata' ? 'gpio' : 'firmata';
     const what = `${file} is a board file for ${MODELS[model].name} (model: ${model})`;
     const fix = `set johnny-five: ${right}, or use a different board file`;
-    return refuse([[...path, 'johnny-five']], what, fix);
-  }
-}
+    return refuse(what, fix, [[...path, 'johnny-five']]);
+  };
 
-function boardOrError(file: string, role: BoardRole): BoardOf | ConfigError {
-  try {
-    return readBoardFile(file, role);
-  } catch (error) {
-    if (error instanceof ConfigError) return error;
-    throw error;
+  for (const { member, path: memberPath } of membersOf(value, 'robots', 'pads')) {
+    if (!isMapping(member.board)) continue;
+    const { 'johnny-five': link, port, file: given } = member.board;
+    if (link !== 'firmata' && link !== 'gpio') continue;
+    const path = [...memberPath, 'board'];
+    const role = path[0] === 'robots' ? 'robot' : 'pad';
+    const id = typeof member.id === 'string' ? member.id : '%id';
+    const expanded = (text: unknown) =>
+      typeof text === 'string' && text !== '' ? text.replaceAll('%id', id) : null;
+    const name = expanded(given);
+    const usual = defaultBoardFile(link, role);
+    const file = name === null ? usual : isAbsolute(name) ? name : join(now.folderOf(name), name);
+    const portPath = expanded(port);
+    boards.set(pathText(memberPath), {
+      id,
+      path,
+      link,
+      port: portPath === null ? null : resolve(then.folderOf(portPath), portPath),
+      file: name === null ? usual : resolve(then.folderOf(name), name),
+      shown: name === null ? 'the default board file' : file,
+      board: read(file, path, role, link),
+    });
   }
+  return { locations: then, boards, findings, problems: [...problems.values()].flat() };
 }

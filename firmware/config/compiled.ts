@@ -10,6 +10,8 @@
 import { createHash } from 'node:crypto';
 import { lstatSync, readFileSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { parseJson } from '../../src/common/json.ts';
+import { attempt } from '../platform/errors.ts';
 import type { BoardConfig, SwarmConfig } from '../settings/swarm-config.ts';
 
 export function compiledPath(swarmFile: string): string {
@@ -94,11 +96,7 @@ export function readCompiled(
 
 /** The hash of a file's content; null when it can't be read. */
 export function hashOfFile(path: string): string | null {
-  try {
-    return hashOf(readFileSync(path));
-  } catch {
-    return null;
-  }
+  return attempt(() => hashOf(readFileSync(path)));
 }
 
 function hashOf(content: string | Uint8Array): string {
@@ -114,13 +112,10 @@ function textOf(path: string): string | null {
 }
 
 function parsed(text: string): CompiledFile | null {
-  try {
-    const file = JSON.parse(text) as CompiledFile;
-    const isWhole = file.schemaVersion === 1 && hashOf(JSON.stringify(file.config)) === file.sha256;
-    return isWhole && Array.isArray(file.set) && Array.isArray(file.files) ? file : null;
-  } catch {
-    return null;
-  }
+  const file = parseJson(text) as CompiledFile | null | undefined;
+  if (file?.schemaVersion !== 1 || file.config === undefined) return null;
+  const isWhole = hashOf(JSON.stringify(file.config)) === file.sha256;
+  return isWhole && Array.isArray(file.set) && Array.isArray(file.files) ? file : null;
 }
 
 /** Freezes deeply. A Map cannot be frozen, but its type prevents changes, and its values are frozen. */

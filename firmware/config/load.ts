@@ -8,7 +8,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Roster } from '../../src/protocol/index.ts';
 import { withDockedLease } from '../../src/radio/timing.ts';
 import { ownWithoutRun } from '../body/user-program.ts';
-import { ConfigError, type Problem, problemText } from '../settings/config-error.ts';
+import { ConfigError, orConfigError, type Problem, problemText } from '../settings/config-error.ts';
 import {
   chargingOf,
   DEFAULT_LEAVE_MS,
@@ -85,18 +85,12 @@ export function loadSwarm(path: string, options: LoadOptions = {}): SwarmConfig 
  */
 export function loadZones(path: string, options: LoadOptions = {}): readonly SwarmConfig[] {
   const { zones, set } = readZones(path, options);
-  const problems: Problem[] = [];
-  const configs = zones.flatMap((zone) => {
-    try {
-      return [loadZone(zone, path, { ...options, set })];
-    } catch (error) {
-      if (!(error instanceof ConfigError)) throw error;
-      problems.push(...error.problems);
-      return [];
-    }
-  });
+  const loaded = zones.map((zone) =>
+    orConfigError(() => loadZone(zone, path, { ...options, set })),
+  );
+  const problems = loaded.flatMap((one) => (one instanceof ConfigError ? one.problems : []));
   if (problems.length > 0) throw new ConfigError(path, deduplicate(problems));
-  return configs;
+  return loaded as SwarmConfig[];
 }
 
 /** A setting that is written once but applies to many members or zones is reported once. */

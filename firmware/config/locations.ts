@@ -9,6 +9,7 @@
 import { lstatSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
 import { shownPath } from '../platform/command-line.ts';
+import { attempt } from '../platform/errors.ts';
 import { DEFAULT_STATE } from '../settings/defaults.ts';
 import { valueAt } from '../settings/path.ts';
 import { readState } from './stored-numbering.ts';
@@ -89,12 +90,9 @@ export function locationsIn(file: string, value: unknown, env: NodeJS.ProcessEnv
   };
 }
 
+/** Some links have no real path, for instance /dev/stdin, a link to a pipe. */
 function targetOf(path: string): string {
-  try {
-    return lstatSync(path).isSymbolicLink() ? realpathSync(path) : path;
-  } catch {
-    return path; // For instance /dev/stdin, a link to a pipe.
-  }
+  return attempt(() => (lstatSync(path).isSymbolicLink() ? realpathSync(path) : path)) ?? path;
 }
 
 /** How many files `path` names below `folder`, with any id in place of `%id`. */
@@ -110,15 +108,11 @@ export function matches(folder: string, path: string): number {
     .filter((id) => id !== '' && modifiedMs(whole.replaceAll('%id', id)) !== null).length;
 }
 
+/** The code that opens a file reports its errors. */
 function differ(a: string, b: string): boolean {
-  try {
-    // Reading a serial port would block.
-    return (
-      [a, b].every((path) => statSync(path).isFile()) && !readFileSync(a).equals(readFileSync(b))
-    );
-  } catch {
-    return false; // The code that opens the file reports the error.
-  }
+  // Reading a serial port would block.
+  const areFiles = [a, b].every((path) => attempt(() => statSync(path).isFile()));
+  return areFiles && attempt(() => readFileSync(a).equals(readFileSync(b))) === false;
 }
 
 interface Saved {
@@ -167,17 +161,9 @@ function isNewer(a: Saved, b: Saved): boolean {
 }
 
 export function namesIn(folder: string): string[] {
-  try {
-    return readdirSync(folder);
-  } catch {
-    return [];
-  }
+  return attempt(() => readdirSync(folder)) ?? [];
 }
 
 function modifiedMs(path: string): number | null {
-  try {
-    return statSync(path).mtimeMs;
-  } catch {
-    return null;
-  }
+  return attempt(() => statSync(path).mtimeMs);
 }

@@ -16,7 +16,9 @@ import {
 } from 'node:fs';
 import { hostname } from 'node:os';
 import { dirname, join } from 'node:path';
+import { parseJson } from '../../src/common/json.ts';
 import { byName, fields, list, maybe, oneOf, TEXT } from '../../src/common/shape.ts';
+import { attempt } from '../platform/errors.ts';
 import { isNumbering, type Numbering } from '../settings/numbering.ts';
 import type { SwarmConfig } from '../settings/swarm-config.ts';
 import { writeAtomically } from '../store/replace-file.ts';
@@ -79,7 +81,8 @@ interface FoundLocks {
 export function readLocks(places: LockPlaces): FoundLocks {
   const paths = [...new Set([lockPath(places), join(places.state, MEMBERS_LOCK)])];
   // Tools write to the state directory only if they cannot write beside the swarm file.
-  if (!isWritable(dirname(places.file))) paths.reverse();
+  if (attempt(() => accessSync(dirname(places.file), constants.W_OK)) === null) paths.reverse();
+  const lockAt = (path: string) => attempt(() => parseLock(readFileSync(path, 'utf8')));
   const found = paths.filter(existsSync).map((path) => ({ path, zones: lockAt(path) }));
   // Deleting the state directory starts a new swarm, to which the lock does not apply.
   const isObsolete = ({ origin }: ZoneLock): boolean =>
@@ -99,35 +102,14 @@ export function zoneLocks({ intact }: FoundLocks, key: string): ZoneLock[] {
     .sort((one, other) => Number(other.deployed ?? 0) - Number(one.deployed ?? 0));
 }
 
-function isWritable(folder: string): boolean {
-  try {
-    accessSync(folder, constants.W_OK);
-    return true;
-  } catch {
-    return false;
-  }
-}
-
-function lockAt(path: string): MembersLock | null {
-  try {
-    return parseLock(readFileSync(path, 'utf8'));
-  } catch {
-    return null;
-  }
-}
-
 /** Null if the text is damaged. */
 export function parseLock(text: string): MembersLock | null {
-  try {
-    const value: unknown = JSON.parse(text.trim());
-    if (!LOCK.fits(value)) return null;
-    const { zones } = value as { readonly zones: MembersLock };
-    const isValid = ({ members, boards = members }: ZoneLock): boolean =>
-      isNumbering(members) && isNumbering(boards);
-    return Object.values(zones).every(isValid) ? zones : null;
-  } catch {
-    return null;
-  }
+  const value = parseJson(text.trim());
+  if (!LOCK.fits(value)) return null;
+  const { zones } = value as { readonly zones: MembersLock };
+  const isValid = ({ members, boards = members }: ZoneLock): boolean =>
+    isNumbering(members) && isNumbering(boards);
+  return Object.values(zones).every(isValid) ? zones : null;
 }
 
 export function lockText(zones: MembersLock): string {

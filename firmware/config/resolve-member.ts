@@ -1,7 +1,7 @@
 /** Translates what the user typed for a member, an ID or a display name, to the ID. */
 
 import { nameKey } from '../../src/common/display-name.ts';
-import { ConfigError } from '../settings/config-error.ts';
+import { ConfigError, orConfigError } from '../settings/config-error.ts';
 import { namesIn } from './display-names.ts';
 import { applySettings } from './settings.ts';
 import { readZones } from './zones.ts';
@@ -11,16 +11,11 @@ import { readZones } from './zones.ts';
  * unchanged, also if the file is missing or invalid, so the caller reports these cases as for an ID.
  */
 export function resolveMemberId(path: string, typed: string, set: readonly string[] = []): string {
-  try {
+  const members = orConfigError(() => {
     const chosen = readZones(path, { set });
     for (const { value } of chosen.zones) applySettings(value, chosen.set);
-    const members = chosen.zones.flatMap(({ value }) => namesIn(value));
-    if (members.some(({ id }) => id === typed)) return typed;
-    return (
-      members.find(({ name }) => name !== null && nameKey(name) === nameKey(typed))?.id ?? typed
-    );
-  } catch (error) {
-    if (error instanceof ConfigError) return typed;
-    throw error;
-  }
+    return chosen.zones.flatMap(({ value }) => namesIn(value));
+  });
+  if (members instanceof ConfigError || members.some(({ id }) => id === typed)) return typed;
+  return members.find(({ name }) => name !== null && nameKey(name) === nameKey(typed))?.id ?? typed;
 }

@@ -2,6 +2,7 @@
 
 import { readFileSync, statSync } from 'node:fs';
 import { quoted, shownPath } from '../platform/command-line.ts';
+import { attempt } from '../platform/errors.ts';
 import { isPassphrase, keyPath } from '../settings/key.ts';
 import type { SwarmConfig } from '../settings/swarm-config.ts';
 import { decodeText, oddCharacters } from '../settings/text/decode.ts';
@@ -18,7 +19,7 @@ export function memberWarnings(config: SwarmConfig, id: string): string[] {
 export function secretWarnings({ key, broker }: SwarmConfig, ids: readonly string[]): string[] {
   const check = (file: string | null, warn: (bytes: Uint8Array, where: string) => string[]) =>
     [...new Set(file === null ? [] : ids.map((id) => keyPath(file, id)))].flatMap((path) => {
-      const bytes = contentOf(path);
+      const bytes = attempt(() => contentOf(path));
       return bytes === null ? [] : warn(bytes, shownPath(path));
     });
   return [
@@ -48,11 +49,7 @@ function strayCharacters(bytes: Uint8Array, where: string): string[] {
 }
 
 function contentOf(path: string): Uint8Array | null {
-  try {
-    const stats = statSync(path);
-    // A pipe can be read only once.
-    return stats.isFile() && stats.size <= MAX_SECRET_BYTES ? readFileSync(path) : null;
-  } catch {
-    return null;
-  }
+  const stats = statSync(path);
+  // A pipe can be read only once.
+  return stats.isFile() && stats.size <= MAX_SECRET_BYTES ? readFileSync(path) : null;
 }

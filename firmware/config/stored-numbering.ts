@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import type { Durable, ListedMember, MemberIndex, Roster } from '../../src/protocol/index.ts';
 import { decodeDurable, isIntactState } from '../../src/runtime/durable-file.ts';
 import { nodeCrypto } from '../platform/crypto.ts';
+import { attempt } from '../platform/errors.ts';
 import {
   agreed,
   isCompatible,
@@ -29,13 +30,11 @@ export interface StoredNumbering extends KnownNumbering {
 
 /** Null if the file is missing or unusable, which its member reports when it starts. */
 export function readState(path: string, disk: Disk = systemDisk): Durable | null {
-  try {
+  return attempt(() => {
     const { bytes } = readNewest(disk, path, (each) => isIntactState(nodeCrypto, each));
     const stored = bytes && decodeDurable(nodeCrypto, bytes);
     return stored?.state === 'intact' ? stored.durable : null;
-  } catch {
-    return null;
-  }
+  });
 }
 
 type ZoneFolder = Pick<SwarmConfig, 'state' | 'zone'>;

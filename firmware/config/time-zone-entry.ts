@@ -1,6 +1,7 @@
 /** `charging.timeZone`: its schema, the hint for an unknown name, and a misleading valid name. */
 
 import * as z from 'zod';
+import { attempt } from '../platform/errors.ts';
 import type { Finding } from '../settings/finding.ts';
 import { distance } from '../settings/nearest.ts';
 import { valueAt } from '../settings/path.ts';
@@ -15,12 +16,7 @@ export const timeZoneSchema = described(
 /** Abbreviations are refused: `EST` has no daylight saving time, and `BST` is in Bangladesh. */
 function isTimeZone(name: string): boolean {
   if (!/\/|^(?:UTC|GMT)$/i.test(name)) return false;
-  try {
-    new Intl.DateTimeFormat('en-US', { timeZone: name });
-    return true;
-  } catch {
-    return false;
-  }
+  return attempt(() => new Intl.DateTimeFormat('en-US', { timeZone: name })) !== null;
 }
 
 /** Intl accepts these names, but lists the zones under their former ones. */

@@ -4,6 +4,7 @@
  */
 
 import { setTimeout as sleep } from 'node:timers/promises';
+import { parseObject } from '../../src/common/json.ts';
 import { ANY, byName, fields, list, maybe, TEXT } from '../../src/common/shape.ts';
 import { isRobot, memberIds } from '../../src/protocol/index.ts';
 import type { MemberStatus } from '../../src/roles/index.ts';
@@ -126,12 +127,8 @@ const STATE = fields({
 
 /** Null unless the payload is the state of a member of this zone. */
 function stateIn(payload: Uint8Array | undefined, zone: string): ShownMembers | null {
-  try {
-    const state = JSON.parse(Buffer.from(payload ?? []).toString());
-    return STATE.fits(state) && state.zone === zone ? state : null;
-  } catch {
-    return null;
-  }
+  const state = parseObject(Buffer.from(payload ?? []).toString());
+  return STATE.fits(state) && state.zone === zone ? (state as ShownMembers) : null;
 }
 
 /** A state lists pads in the order of their numbers, and the robots once the roster has changed. */

@@ -4,17 +4,10 @@
  */
 
 import { createHash } from 'node:crypto';
-import {
-  existsSync,
-  type FSWatcher,
-  readdirSync,
-  readFileSync,
-  realpathSync,
-  statSync,
-  watch,
-} from 'node:fs';
+import { existsSync, readdirSync, readFileSync, realpathSync, statSync, watch } from 'node:fs';
 import { dirname, join, normalize } from 'node:path';
 import type { Software } from '../../src/runtime/software.ts';
+import { attempt } from '../platform/errors.ts';
 import type { BoardConfig } from '../settings/swarm-config.ts';
 import { installedProgramId, PROGRAM_LIST } from '../update/board-program.ts';
 
@@ -26,26 +19,24 @@ const PATH_COLUMN = 66;
 
 /** Empty unless the swarm file is part of a readable deployment. */
 export function readDeployment(swarmFile: string, board: BoardConfig | undefined): Deployment {
-  try {
-    const found = locateDeployment(swarmFile);
-    if (found === null) return {};
-    const { root, etc, number } = found;
-    const installedAtMs = installationTime(etc);
-    const program = installedProgramId(etc);
-    const rolledBack = rollbackReason(join(root, 'deployments'), installedAtMs);
-    const sentAtMs = (name: string): number => Math.round(statSync(join(etc, name)).mtimeMs);
-    return {
-      deployment: number,
-      installedAtMs,
-      settingsAtMs: sentAtMs('member.env'),
-      ...(program && { programAtMs: sentAtMs(PROGRAM_LIST) }),
-      ...(program && board && { program, programGroup: programGroup(etc, board) }),
-      ...(existsSync(join(root, 'trial')) && { trial: true }),
-      ...(rolledBack && { rolledBack }),
-    };
-  } catch {
-    return {};
-  }
+  const place = locateDeployment(swarmFile);
+  return (place && attempt(() => describe(place, board))) ?? {};
+}
+
+function describe({ root, etc, number }: DeploymentPlace, board?: BoardConfig): Deployment {
+  const installedAtMs = installationTime(etc);
+  const program = installedProgramId(etc);
+  const rolledBack = rollbackReason(join(root, 'deployments'), installedAtMs);
+  const sentAtMs = (name: string): number => Math.round(statSync(join(etc, name)).mtimeMs);
+  return {
+    deployment: number,
+    installedAtMs,
+    settingsAtMs: sentAtMs('member.env'),
+    ...(program && { programAtMs: sentAtMs(PROGRAM_LIST) }),
+    ...(program && board && { program, programGroup: programGroup(etc, board) }),
+    ...(existsSync(join(root, 'trial')) && { trial: true }),
+    ...(rolledBack && { rolledBack }),
+  };
 }
 
 /** Every deployment creates this file, although a copy keeps the modification time. */
@@ -87,13 +78,9 @@ interface DeploymentPlace {
 
 /** Null unless the swarm file is part of a readable deployment. */
 function locateDeployment(swarmFile: string): DeploymentPlace | null {
-  try {
-    const etc = realpathSync(dirname(swarmFile));
-    const [, root, number] = /^(.*)\/deployments\/(\d+)\/etc$/.exec(etc) ?? [];
-    return root === undefined ? null : { root, etc, number: Number(number) };
-  } catch {
-    return null;
-  }
+  const etc = attempt(() => realpathSync(dirname(swarmFile))) ?? '';
+  const [, root, number] = /^(.*)\/deployments\/(\d+)\/etc$/.exec(etc) ?? [];
+  return root === undefined ? null : { root, etc, number: Number(number) };
 }
 
 /**
@@ -114,14 +101,11 @@ export function watchDeployment(
     await onSwitch(number);
   };
   let following = Promise.resolve();
-  let watcher: FSWatcher;
-  try {
-    watcher = watch(place.root, { persistent: false }, () => {
-      following = following.then(follow);
-    });
-  } catch {
-    return null;
-  }
+  const onChange = (): void => {
+    following = following.then(follow);
+  };
+  const watcher = attempt(() => watch(place.root, { persistent: false }, onChange));
+  if (watcher === null) return null;
   // The guard also restarts a member that misses a switch.
   watcher.on('error', () => {});
   return { first: place.number, close: () => watcher.close() };

@@ -1,5 +1,6 @@
 /** The file ID.links. It only decides about a warning, so no problem with it stops the member. */
 
+import { attempt } from '../platform/errors.ts';
 import type { Log } from '../platform/log.ts';
 import type { LinkMemory } from '../radio/link-watch.ts';
 import { type FileStore, type FileStoreOptions, openFileStore } from '../store/file-store.ts';
@@ -11,7 +12,7 @@ export function openLinkMemory(
 ): LinkMemory & Pick<FileStore, 'close'> {
   const onError = (message: string | null) => message !== null && log.warn(message);
   const store = openFileStore({ ...where, kind: 'links', onError });
-  let saved = load(store);
+  let saved = Buffer.from(attempt(() => store.load()) ?? []).toString();
   return {
     paths: saved.split('\n'),
     save(paths) {
@@ -22,12 +23,4 @@ export function openLinkMemory(
     },
     close: () => store.close(),
   };
-}
-
-function load(store: FileStore): string {
-  try {
-    return Buffer.from(store.load() ?? []).toString();
-  } catch {
-    return '';
-  }
 }

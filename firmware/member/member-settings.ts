@@ -7,6 +7,7 @@
 import { join } from 'node:path';
 import { errorMessage } from '../../src/common/format.ts';
 import { type MemberIndex, memberId, robotAt } from '../../src/protocol/index.ts';
+import { attempt } from '../platform/errors.ts';
 import type { Log } from '../platform/log.ts';
 import { startInterval, type Timers } from '../platform/timer.ts';
 import { sharedId } from '../settings/shared-id.ts';
@@ -194,12 +195,8 @@ export class MemberSettings {
     const { config, disk, log } = this.options;
     const path = join(config.state, this.fileName);
     if (!disk.exists(path)) return null;
-    try {
-      const update: unknown = JSON.parse(disk.read(path).toString());
-      if (isSettingsUpdate(update)) return update;
-    } catch {
-      // Reported below.
-    }
+    const update: unknown = attempt(() => JSON.parse(disk.read(path).toString()));
+    if (isSettingsUpdate(update)) return update;
     log.warn(
       `${path} is damaged, so the board's swarm file applies; run roost flash --all --ota again`,
     );

@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { errorMessage } from '../../src/common/format.ts';
 import { type MemberIndex, memberId } from '../../src/protocol/index.ts';
 import { findMember } from '../config/find-member.ts';
+import { attempt } from '../platform/errors.ts';
 import type { SwarmConfig } from '../settings/swarm-config.ts';
 import { replaceFile } from '../store/replace-file.ts';
 import { describeFileError } from '../store/store-error.ts';
@@ -38,8 +39,8 @@ export class Travel {
 
   /** Switches to the saved zone, if any. Returns an error message, or null on success. */
   async resume(): Promise<string | null> {
-    const zone = this.remembered();
-    if (zone === null || zone === this.current.config.zone) return null;
+    const zone = attempt(() => readFileSync(join(this.folder, this.name), 'utf8').trim());
+    if (!zone || zone === this.current.config.zone) return null;
     try {
       this.current = await this.membershipIn(zone);
       return null;
@@ -81,13 +82,5 @@ export class Travel {
   private async membershipIn(zone: string): Promise<ZoneMembership> {
     const config = await this.load(zone);
     return { config, self: findMember(config, this.id, 'robot') };
-  }
-
-  private remembered(): string | null {
-    try {
-      return readFileSync(join(this.folder, this.name), 'utf8').trim() || null;
-    } catch {
-      return null;
-    }
   }
 }

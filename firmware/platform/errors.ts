@@ -1,4 +1,4 @@
-/** Errors that a command prints without a stack trace. */
+/** Errors that a command prints without a stack trace, and errors that do not matter. */
 
 /** An error whose message is written for the user: what failed, where, and how to fix it. */
 export class UserError extends Error {
@@ -15,4 +15,13 @@ export class UserError extends Error {
 /** This machine cannot drive the board, whatever is plugged in. The message is for the user. */
 export class BoardError extends Error {
   override readonly name = 'BoardError';
+}
+
+/** Null if `act` throws. Use it where a failure is harmless, or where other code reports it. */
+export function attempt<T>(act: () => T): T | null {
+  try {
+    return act();
+  } catch {
+    return null;
+  }
 }

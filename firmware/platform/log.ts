@@ -8,6 +8,7 @@
 
 import { fstatSync, writeSync } from 'node:fs';
 import { plainLines } from '../../src/common/plain-text.ts';
+import { attempt } from './errors.ts';
 
 export interface Log {
   debug(message: string): void;
@@ -71,12 +72,9 @@ function oneMessage(message: string): string {
   return plainLines(message.trimEnd()).replaceAll('\n', '\n    ');
 }
 
+/** A closed or full pipe must not stop a robot. */
 function writeToStderr(line: string): void {
-  try {
-    writeSync(2, line);
-  } catch {
-    // A closed or full pipe must not stop a robot.
-  }
+  attempt(() => writeSync(2, line));
 }
 
 /** The syslog priority of each level. With it, `journalctl -p err` shows only errors. */
@@ -97,12 +95,9 @@ export function writesToJournal(
   stat: (descriptor: number) => { dev: number; ino: number } = fstatSync,
 ): boolean {
   if (stream === undefined) return false;
-  try {
-    const { dev, ino } = stat(2);
-    return stream === `${dev}:${ino}`;
-  } catch {
-    return false; // stderr is closed
-  }
+  // This fails if stderr is closed.
+  const found = attempt(() => stat(2));
+  return found !== null && stream === `${found.dev}:${found.ino}`;
 }
 
 /** Prefixes every line with the priority of the log level. The result ends with a line feed. */

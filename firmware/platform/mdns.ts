@@ -5,6 +5,7 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { connect, isIP } from 'node:net';
+import { attempt } from './errors.ts';
 
 const SYSTEM_FILES = { socket: '/run/avahi-daemon/socket', hosts: '/etc/hosts' };
 /** Avahi repeats its query after a second, and caches a later answer for the next lookup. */
@@ -63,10 +64,6 @@ export function withInterfaceName(address: string): string {
 }
 
 function rowsOf(path: string): string[][] {
-  try {
-    const lines = readFileSync(path, 'utf8').split('\n');
-    return lines.map((line) => line.replace(/#.*/, '').trim().split(/\s+/));
-  } catch {
-    return [];
-  }
+  const lines = attempt(() => readFileSync(path, 'utf8').split('\n')) ?? [];
+  return lines.map((line) => line.replace(/#.*/, '').trim().split(/\s+/));
 }

@@ -8,6 +8,7 @@
 import { readFileSync } from 'node:fs';
 import { open, rename, stat } from 'node:fs/promises';
 import { join } from 'node:path';
+import { attempt } from '../platform/errors.ts';
 
 /** The older file first. */
 export const EVIDENCE_FILES = ['evidence.log.1', 'evidence.log'] as const;
@@ -54,9 +55,6 @@ export async function appendEvidence(folder: string, text: string): Promise<void
 
 /** The first digits of the ID that the kernel draws at each boot. */
 export function bootId(root: string): string {
-  try {
-    return readFileSync(join(root, 'proc/sys/kernel/random/boot_id'), 'utf8').slice(0, 8);
-  } catch {
-    return 'unknown';
-  }
+  const path = join(root, 'proc/sys/kernel/random/boot_id');
+  return attempt(() => readFileSync(path, 'utf8').slice(0, 8)) ?? 'unknown';
 }

@@ -10,6 +10,7 @@ import { join } from 'node:path';
 import { plainLine } from '../../src/common/plain-text.ts';
 import type { Alarm } from '../../src/protocol/index.ts';
 import type { Clock } from '../../src/runtime/ports.ts';
+import { attempt } from '../platform/errors.ts';
 import { bootId, type EvidenceEntry, evidenceLine } from './evidence-file.ts';
 import type { ServiceStatus } from './status.ts';
 
@@ -178,19 +179,11 @@ function detailOf({ event, detail, count }: Pending): string {
 export function findUndervoltageFlag(root: string): (() => boolean | null) | null {
   const folder = join(root, 'sys/class/hwmon');
   const read = (chip: string, name: string): string | null =>
-    orNull(() => readFileSync(join(folder, chip, name), 'utf8').trim());
-  const chip = orNull(() => readdirSync(folder))?.find((one) => read(one, 'name') === 'rpi_volt');
+    attempt(() => readFileSync(join(folder, chip, name), 'utf8').trim());
+  const chip = attempt(() => readdirSync(folder))?.find((one) => read(one, 'name') === 'rpi_volt');
   if (chip === undefined) return null;
   return () => {
     const flag = read(chip, 'in0_lcrit_alarm');
     return flag === '0' || flag === '1' ? flag === '1' : null;
   };
-}
-
-function orNull<T>(read: () => T): T | null {
-  try {
-    return read();
-  } catch {
-    return null;
-  }
 }

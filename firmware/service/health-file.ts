@@ -7,6 +7,7 @@
  */
 
 import { chmodSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { attempt } from '../platform/errors.ts';
 
 export interface ServiceHealth {
   readonly pid: number;
@@ -46,7 +47,9 @@ export interface HealthFile {
 /** `onError` is called once if the file cannot be written. */
 export function openHealthFile(path: string, onError: (message: string) => void): HealthFile {
   const draft = `${path}.new`;
-  remove(path); // Left over from a crash.
+  // If this fails, a reader can tell from the process id that the file is stale.
+  const remove = (): void => void attempt(() => rmSync(path, { force: true }));
+  remove(); // Left over from a crash.
   let written = '';
   let isReported = false;
   return {
@@ -65,16 +68,8 @@ export function openHealthFile(path: string, onError: (message: string) => void)
         onError(`cannot write the health file ${path}: ${(error as Error).message}`);
       }
     },
-    close: () => remove(path),
+    close: remove,
   };
-}
-
-function remove(path: string): void {
-  try {
-    rmSync(path, { force: true });
-  } catch {
-    // A reader can tell from the process id that the file is stale.
-  }
 }
 
 function healthText(health: ServiceHealth): string {

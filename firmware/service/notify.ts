@@ -8,6 +8,7 @@
  */
 
 import { writeSync } from 'node:fs';
+import { attempt } from '../platform/errors.ts';
 
 /** Each call sends one sd_notify(3) message. */
 export interface Notifier {
@@ -31,13 +32,8 @@ export function openNotifier(
   const [, descriptor, meant] = /^(\d+):(\d+)$/.exec(env.ROOST_NOTIFY ?? '') ?? [];
   // A child inherits the variable, but has something else under that descriptor number.
   if (descriptor === undefined || Number(meant) !== pid) return null;
-  const send = (text: string): void => {
-    try {
-      write(Number(descriptor), text);
-    } catch {
-      // systemd is busy (EAGAIN) or restarting. The next message is soon enough.
-    }
-  };
+  // systemd may be busy (EAGAIN) or restarting. The next message is soon enough.
+  const send = (text: string): void => void attempt(() => write(Number(descriptor), text));
   return {
     ready: () => send('READY=1'),
     watchdog: () => send('WATCHDOG=1'),

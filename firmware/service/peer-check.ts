@@ -7,6 +7,7 @@
 
 import { existsSync, type FSWatcher, rmSync, watch, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { attempt } from '../platform/errors.ts';
 import type { Timers } from '../platform/timer.ts';
 
 export interface PeerCaller {
@@ -63,11 +64,8 @@ export class PeerCheck {
   close(): void {
     this.watcher?.close();
     this.caller.timers.clearTimeout(this.timer);
-    try {
-      rmSync(this.marker, { force: true });
-    } catch {
-      // The guard can tell from the process id that the marker is stale.
-    }
+    // If this fails, the guard can tell from the process id that the marker is stale.
+    attempt(() => rmSync(this.marker, { force: true }));
   }
 
   private search(backOff: number): void {

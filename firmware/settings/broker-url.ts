@@ -1,6 +1,7 @@
 /** The address and credentials of a broker: parses its URL, and formats it without the password. */
 
 import { domainToASCII } from 'node:url';
+import { attempt } from '../platform/errors.ts';
 
 export interface BrokerAddress {
   readonly scheme: 'mqtt' | 'mqtts' | 'ws' | 'wss';
@@ -83,11 +84,7 @@ function withoutNetwork(url: string): readonly [url: string, network: string] {
 /** For non-web schemes, the URL parser percent-encodes letters (%C3%BC), which resolvers reject. */
 function resolvable(hostname: string): string {
   if (!/%[89A-F]/i.test(hostname)) return hostname;
-  try {
-    return domainToASCII(decodeURIComponent(hostname)) || hostname;
-  } catch {
-    return hostname;
-  }
+  return attempt(() => domainToASCII(decodeURIComponent(hostname))) || hostname;
 }
 
 /**

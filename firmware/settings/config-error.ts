@@ -42,3 +42,13 @@ export class ConfigError extends Error {
 export function configError(where: string, what: string, hint: string): ConfigError {
   return new ConfigError(where, [{ where, line: null, column: null, path: '', what, mend: hint }]);
 }
+
+/** The result of `read`, or the ConfigError that it throws. */
+export function orConfigError<T>(read: () => T): T | ConfigError {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof ConfigError) return error;
+    throw error;
+  }
+}

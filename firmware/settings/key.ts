@@ -23,6 +23,7 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { KEY_BYTES, namespaceOf, ringOfOne, sendingKey } from '../../src/wire/keyring.ts';
 import { quoted, shownPath } from '../platform/command-line.ts';
 import { nodeCrypto } from '../platform/crypto.ts';
+import { attempt } from '../platform/errors.ts';
 import { flushFolder } from '../store/disk.ts';
 import { boardOf } from './board-of.ts';
 import { type ConfigError, configError } from './config-error.ts';
@@ -268,25 +269,22 @@ function chmodCommand(path: string): string {
     .find((folder) =>
       ['swarm.yaml', 'swarm.schema.json'].some((name) => existsSync(join(folder, name))),
     );
-  const others =
-    root === undefined ? [] : FOLDERS.flatMap((folder) => exposedIn(join(root, folder)));
+  // Most swarms lack some of these folders.
+  const others = root
+    ? FOLDERS.flatMap((name) => attempt(() => exposedIn(join(root, name))) ?? [])
+    : [];
   const words = [path, ...others].map((one) => quoted(shownPath(one)));
   return `chmod 600 ${[...new Set(words)].join(' ')}`;
 }
 
 function exposedIn(folder: string): string[] {
-  try {
-    return readdirSync(folder)
-      .filter((name) => SECRET_NAME.test(name))
-      .map((name) => join(folder, name))
-      .filter((path) => {
-        const stats = statSync(path, { throwIfNoEntry: false });
-        return stats?.isFile() && stats.size <= MAX_SECRET_BYTES && isExposed(stats.mode);
-      });
-  } catch {
-    // Most swarms lack some of these folders.
-    return [];
-  }
+  return readdirSync(folder)
+    .filter((name) => SECRET_NAME.test(name))
+    .map((name) => join(folder, name))
+    .filter((path) => {
+      const stats = statSync(path, { throwIfNoEntry: false });
+      return stats?.isFile() && stats.size <= MAX_SECRET_BYTES && isExposed(stats.mode);
+    });
 }
 
 /** The part of the configuration that determines the keys. */

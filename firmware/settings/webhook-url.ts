@@ -1,5 +1,7 @@
 /** Parses the URL of a webhook. Any part of it may be a secret, so no message repeats it. */
 
+import { attempt } from '../platform/errors.ts';
+
 const FORM = 'use the form https://HOST/PATH';
 
 export const NOTIFY_FORMATS = [
@@ -35,11 +37,8 @@ export function parseWebhookUrl(text: string, format: NotifyFormat = 'json'): UR
   if (!isAddress && /\/\/.*[/?#].*@/.test(trimmed))
     return 'the username or password contains /, ? or #; encode these as %2F, %3F and %23';
   if (url === null) return `the URL has an invalid host or port; ${FORM}`;
-  try {
-    decodeURIComponent(`${url.username}:${url.password}`);
-  } catch {
+  if (attempt(() => decodeURIComponent(`${url.username}:${url.password}`)) === null)
     return 'the username or password contains %; encode it as %25';
-  }
   const required = REQUIRED_QUERY[format] ?? [];
   const missing = required.find((name) => !url.searchParams.get(name));
   if (missing === undefined) return url;

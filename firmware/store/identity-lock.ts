@@ -17,6 +17,7 @@ import { readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { connect, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { attempt } from '../platform/errors.ts';
 import { prepareFolder } from './disk.ts';
 import { StoreError } from './store-error.ts';
 
@@ -47,21 +48,19 @@ export interface Identity {
   release(): Promise<void>;
 }
 
-/** Throws a StoreError on a platform that has no identity lock. */
-function requireMemberPlatform(platform: NodeJS.Platform): void {
-  if (platform === 'win32')
-    throw new StoreError(
-      'robots and pads cannot run on Windows; use WSL (https://learn.microsoft.com/windows/wsl/install)',
-    );
-}
-
-/** Rejects immediately with IdentityTaken if another process is this member. */
+/**
+ * Rejects immediately with IdentityTaken if another process is this member, and with a StoreError on
+ * a platform that has no identity lock.
+ */
 export async function acquireIdentity(
   stateFolder: string,
   id: string,
   platform: NodeJS.Platform = process.platform,
 ): Promise<Identity> {
-  requireMemberPlatform(platform);
+  if (platform === 'win32')
+    throw new StoreError(
+      'robots and pads cannot run on Windows; use WSL (https://learn.microsoft.com/windows/wsl/install)',
+    );
   prepareFolder(stateFolder);
   // Uses the real path, so that a link to the folder cannot bypass the lock.
   const folder = realpathSync(stateFolder);
@@ -78,18 +77,15 @@ export async function acquireIdentity(
   });
   server.on('error', () => {}); // For example too many open files: the lock still holds.
   server.unref();
-  notePid(pidPath);
+  // The pid file only tells the user which process to stop. The store reports a full disk.
+  attempt(() => writeFileSync(pidPath, `${process.pid}\n`));
 
   return {
-    release() {
-      return new Promise((resolve) => {
-        if (!server.listening) {
-          resolve();
-          return;
-        }
-        forgetPid(pidPath);
-        server.close(() => resolve());
-      });
+    async release() {
+      if (!server.listening) return;
+      // A stale pid file is ignored, because its process no longer exists.
+      attempt(() => rmSync(pidPath, { force: true }));
+      await new Promise((resolve) => server.close(resolve));
     },
   };
 }
@@ -109,30 +105,8 @@ export async function lockAddress(key: string, platform = process.platform): Pro
   return path;
 }
 
-/** The pid file only tells the user which process to stop. The lock does not depend on it. */
-function notePid(pidPath: string): void {
-  try {
-    writeFileSync(pidPath, `${process.pid}\n`);
-  } catch {
-    // The store reports a full disk.
-  }
-}
-
-function forgetPid(pidPath: string): void {
-  try {
-    rmSync(pidPath, { force: true });
-  } catch {
-    // A stale pid file is ignored, because its process no longer exists.
-  }
-}
-
 function pidIn(pidPath: string): number | null {
-  let pid: number;
-  try {
-    pid = Number(readFileSync(pidPath, 'utf8').trim());
-  } catch {
-    return null;
-  }
+  const pid = Number(attempt(() => readFileSync(pidPath, 'utf8').trim()));
   return Number.isSafeInteger(pid) && pid > 0 && isAlive(pid) ? pid : null;
 }
 

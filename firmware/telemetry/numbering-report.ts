@@ -3,10 +3,12 @@
  * may publish there, so the message is signed with the swarm key.
  */
 
-import { timingSafeEqual } from 'node:crypto';
+import { parseJson, valueAt } from '../../src/common/json.ts';
 import { FLAG, fields, oneOf, TEXT } from '../../src/common/shape.ts';
-import { type KeyRing, sendingKey } from '../../src/wire/keyring.ts';
+import { equalBytes } from '../../src/wire/bytes.ts';
+import { type KeyRing, type RingKey, sendingKey } from '../../src/wire/keyring.ts';
 import { nodeCrypto } from '../platform/crypto.ts';
+import { attempt } from '../platform/errors.ts';
 import { isNumbering, type KnownNumbering } from '../settings/numbering.ts';
 import type { Publish, TelemetryExtension } from './extension.ts';
 import { numberingTopic, type TopicOwner } from './topics.ts';
@@ -41,19 +43,16 @@ export function parseReport(
   ring: KeyRing,
 ): NumberingReport | null {
   if (payload.length > MAX_BYTES) return null;
-  try {
-    const value = JSON.parse(Buffer.from(payload).toString());
-    if (!MESSAGE.fits(value) || !isNumbering(value.members)) return null;
-    const report = { members: value.members, isGiven: value.given, isDeployed: value.deployed };
-    const claimed = utf8.encode(value.signature);
-    const isSigned = ring.keys.some(({ key }) => {
-      const expected = utf8.encode(signatureOf(report, by, key));
-      return claimed.length === expected.length && timingSafeEqual(claimed, expected);
-    });
-    return isSigned ? report : null;
-  } catch {
-    return null;
-  }
+  const value = parseJson(Buffer.from(payload).toString());
+  const message = MESSAGE.read(value);
+  const members = valueAt(value, ['members']);
+  if (message === undefined || !isNumbering(members)) return null;
+  const report = { members, isGiven: message.given, isDeployed: message.deployed };
+  const claimed = utf8.encode(message.signature);
+  const isSignedWith = ({ key }: RingKey): boolean =>
+    equalBytes(utf8.encode(signatureOf(report, by, key)), claimed);
+  // Members with deeply nested unknown fields cannot be encoded.
+  return attempt(() => ring.keys.some(isSignedWith)) ? report : null;
 }
 
 function signatureOf(report: NumberingReport, by: Reporter, swarmKey: Uint8Array): string {

@@ -9,6 +9,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { lookup } from 'node:dns/promises';
 import { createInterface } from 'node:readline';
+import { attempt } from '../../platform/errors.ts';
 import { lookUpMdns, withInterfaceName } from '../../platform/mdns.ts';
 import { unicastIp } from './address.ts';
 
@@ -62,11 +63,8 @@ export function lookUpHosts(
   function stop(): void {
     clearTimeout(timeout);
     if (child?.pid === undefined || child.exitCode !== null || child.signalCode !== null) return;
-    try {
-      process.kill(-child.pid, 'SIGKILL');
-    } catch {
-      // The process group has just exited.
-    }
+    // The process group may have just exited.
+    attempt(() => process.kill(-child!.pid!, 'SIGKILL'));
   }
 
   function failPending(): void {

@@ -5,9 +5,11 @@
  */
 
 import { createCipheriv, createDecipheriv, randomBytes } from 'node:crypto';
+import { parseJson } from '../../../src/common/json.ts';
 import { fields, type Shape, TEXT, WHOLE } from '../../../src/common/shape.ts';
 import { type KeyRing, keyOf, type RingKey, sendingKey } from '../../../src/wire/keyring.ts';
 import { nodeCrypto } from '../../platform/crypto.ts';
+import { attempt } from '../../platform/errors.ts';
 import { type CommandOutcome, replyOf } from '../command.ts';
 import type { Publish, TelemetryExtension } from '../extension.ts';
 import { commandTopic, type TopicOwner } from '../topics.ts';
@@ -51,17 +53,15 @@ export function unseal<T>(ring: KeyRing, context: Context, sealed: string, shape
   const bytes = Buffer.from(sealed, 'base64');
   const key = bytes.length > TEXT_AT ? keyOf(ring, bytes[0]!) : null;
   if (key === null) return null;
-  try {
-    const cipher = createDecipheriv(
-      CIPHER,
-      messageKey(key, context),
-      bytes.subarray(NONCE_AT, TAG_AT),
-    );
+  const nonce = bytes.subarray(NONCE_AT, TAG_AT);
+  return attempt(() => {
+    const cipher = createDecipheriv(CIPHER, messageKey(key, context), nonce);
     cipher.setAuthTag(bytes.subarray(TAG_AT, TEXT_AT));
-    return parsed(Buffer.concat([cipher.update(bytes.subarray(TEXT_AT)), cipher.final()]), shape);
-  } catch {
-    return null;
-  }
+    return parsed<T>(
+      Buffer.concat([cipher.update(bytes.subarray(TEXT_AT)), cipher.final()]),
+      shape,
+    );
+  });
 }
 
 function messageKey({ key }: RingKey, { topic, transaction }: Context): Uint8Array {
@@ -73,12 +73,8 @@ export function parseMessage<T>(payload: Uint8Array, shape: Shape): T | null {
 }
 
 function parsed<T>(json: Uint8Array, shape: Shape): T | null {
-  try {
-    const value = JSON.parse(Buffer.from(json).toString());
-    return shape.fits(value) ? value : null;
-  } catch {
-    return null;
-  }
+  const value = parseJson(Buffer.from(json).toString());
+  return shape.fits(value) ? (value as T) : null;
 }
 
 /** A reader asks for a few pages per second. Recorded requests must not keep the member busy. */
