@@ -1,11 +1,11 @@
 /**
- * The key `broker` of the swarm file, which holds the members' credentials: its schema, and its
- * validation against the broker URLs.
+ * The keys `broker`, which holds the members' credentials, and `bridge`, an existing broker that the
+ * hub connects to: their schemas, and their validation against the broker URLs.
  */
 
 import * as z from 'zod';
 import { linksIn } from '../radio/transports.ts';
-import { type BrokerAddress, isSecure, parseBrokerUrl } from '../settings/broker-url.ts';
+import { type BrokerAddress, isSecure, parseBrokerUrl, shownUrl } from '../settings/broker-url.ts';
 import type { Finding } from '../settings/finding.ts';
 import { isMapping, type Path, valueAt } from '../settings/path.ts';
 import { described, optional, reject } from '../settings/schema-kit.ts';
@@ -112,4 +112,53 @@ function idleAuthority({ caFile }: Record<string, unknown>, urls: readonly Url[]
   const what = `broker.caFile is set, but the connection to ${urls[0]!.address.shown} does not use TLS`;
   const fix = 'use an mqtts:// or wss:// URL, or remove caFile';
   return [{ path: ['broker', 'caFile'], also: [urls[0]!.path], what, fix }];
+}
+
+const BRIDGE_EXAMPLE = 'mqtt://homeassistant.local:1883';
+
+const bridgeUrl = brokerUrl('The URL of the existing broker.');
+
+const bridgeMapping = z
+  .strictObject({
+    mqtt: bridgeUrl,
+    user: optionalText("The hub's username at that broker.", 'roost'),
+    passwordFile: optionalText(
+      'The file that contains its password, with mode 0600.',
+      './bridge.password',
+    ),
+    caFile: optionalText(
+      "The CA certificate of that broker. Defaults to the system's trusted CAs.",
+      './home.crt',
+    ),
+  })
+  .meta({ examples: [{ mqtt: BRIDGE_EXAMPLE }] });
+
+export const bridgeSchema = optional(
+  z.union([bridgeUrl, bridgeMapping]),
+  'An existing broker, to which the hub relays the topics of Home Assistant and of smart plugs.',
+  BRIDGE_EXAMPLE,
+);
+
+/** `value` may be invalid: values of the wrong type are skipped. */
+export function validateBridge(value: unknown): Finding[] {
+  const at = (...path: string[]): unknown => valueAt(value, path);
+  const finding = (what: string, fix: string): Finding[] => [{ path: ['bridge'], what, fix }];
+  const other = at('bridge', 'mqtt') ?? at('bridge');
+  if (typeof other !== 'string') return [];
+  if (at('hub') === undefined)
+    return finding(
+      'bridge requires a hub',
+      'add for example hub: p1, or use this broker in telemetry',
+    );
+  if ((at('bridge', 'user') === undefined) !== (at('bridge', 'passwordFile') === undefined))
+    return finding(
+      'bridge needs both user and passwordFile',
+      'add the missing one, or remove both',
+    );
+  if (at('bridge', 'caFile') !== undefined && /^(mqtt|ws):/i.test(other))
+    return finding(
+      `bridge.caFile is set, but the connection to ${shownUrl(other)} does not use TLS`,
+      'use an mqtts:// or wss:// URL, or remove caFile',
+    );
+  return [];
 }

@@ -36,52 +36,37 @@ const WITHOUT_HUB = {
   then: { required: ['key', 'radio'], properties: { telemetry: { required: ['mqtt'] } } },
 };
 
+/** `schema` as an optional setting, with the description and the examples of `original`. */
+function optionalLike(original: z.ZodType, schema: z.ZodType = original): z.ZodOptional {
+  return schema.optional().meta({ ...original.meta() });
+}
+
+const naming = () => ({ id: optionalLike(id), ids: ids.optional() });
+const pad = pads.element
+  .extend({ ...naming(), board: optionalLike(padBoard) })
+  .meta({ ...NAMED, allOf: [HAS_BOARD] });
 const lists = {
-  robots: robotsEntry(
-    robotSchema
-      .extend({ id: id.optional().meta({ ...id.meta() }), ids: ids.optional() })
-      .meta(NAMED),
-    robotBoard,
-  )
-    .optional()
-    .meta({ ...robots.meta() }),
-  pads: z
-    .array(
-      pads.element
-        .extend({
-          id: id.optional().meta({ ...id.meta() }),
-          ids: ids.optional(),
-          board: padBoard.optional().meta({ ...padBoard.meta() }),
-        })
-        .meta({ ...NAMED, allOf: [HAS_BOARD] }),
-    )
-    .min(1)
-    .optional()
-    .meta({ ...pads.meta() }),
+  robots: optionalLike(robots, robotsEntry(robotSchema.extend(naming()).meta(NAMED), robotBoard)),
+  pads: optionalLike(pads, z.array(pad).min(1)),
 };
 
 const { swarm, zone, hub, bridge, update, notify, ...rest } = others;
 const { key, radio, telemetry } = rest;
-const { mqtt } = telemetry.unwrap().unwrap().shape;
+const telemetryMapping = telemetry.unwrap().unwrap();
+const mqtt = optionalLike(telemetryMapping.shape.mqtt);
 
 /** A hub implies these. */
 const ofZones = {
   ...rest,
-  key: key.optional().meta({ ...key.meta() }),
-  radio: radio.optional().meta({ ...radio.meta() }),
-  telemetry: telemetry
-    .unwrap()
-    .unwrap()
-    .extend({ mqtt: mqtt.optional().meta({ ...mqtt.meta() }) })
-    .nullable()
-    .optional()
-    .meta({ ...telemetry.meta() }),
+  key: optionalLike(key),
+  radio: optionalLike(radio),
+  telemetry: optionalLike(telemetry, telemetryMapping.extend({ mqtt }).nullable()),
 };
 
 const fileSchema = z
   .strictObject({
     swarm,
-    zone: zone.optional().meta({ ...zone.meta() }),
+    zone: optionalLike(zone),
     zones: optional(
       z.record(
         z.string(),

@@ -16,7 +16,7 @@ interface Entry {
   readonly path: Path;
   readonly address: string;
   readonly isPad: boolean;
-  readonly board: unknown;
+  readonly isWired: boolean;
 }
 
 /** `deployed` returns the IDs in the order in which they joined the swarm, as far as that is known. */
@@ -50,23 +50,18 @@ function sharers(zone: unknown): Entry[][] {
     const { id, path, member } = one;
     const ssh = writtenSsh(zone, one);
     if (ssh === null || isPassive(writtenGuard(member)) || member.visitor === true) return [];
-    return [
-      { id, path, address: sshDestination(ssh), isPad: path[0] === 'pads', board: member.board },
-    ];
+    const isWired = isWiredBoard(member.board);
+    return [{ id, path, address: sshDestination(ssh), isPad: path[0] === 'pads', isWired }];
   });
   const groups = Map.groupBy(entries, ({ address }) => address);
   return [...groups.values()].filter((group) => group.length > 1);
 }
 
 function hostOf(group: readonly Entry[], hub: unknown, deployed: () => readonly string[]): Entry {
-  const fixed = group.find(({ id }) => id === hub) ?? group.find(isWired);
+  const fixed = group.find(({ id }) => id === hub) ?? group.find(({ isWired }) => isWired);
   if (fixed) return fixed;
   const known = deployed().flatMap((id) => group.filter((one) => one.id === id));
   return known[0] ?? group[0]!;
-}
-
-function isWired({ board }: Entry): boolean {
-  return isWiredBoard(board);
 }
 
 export function isWiredBoard(board: unknown): boolean {
@@ -79,7 +74,7 @@ function obstacleIn(
 ): { readonly reason: string; readonly fix: string } | null {
   const fix = 'use %id, as in "ssh: pi@%id.local", or set ssh for each member';
   if (!group.every(({ isPad }) => isPad)) return { reason: 'a robot needs its own board', fix };
-  const [wired, ...others] = group.filter(isWired);
+  const [wired, ...others] = group.filter(({ isWired }) => isWired);
   if (wired === undefined) return null;
   if (others.length > 0)
     return { reason: 'a board runs only one pad that is not board: virtual', fix };

@@ -73,14 +73,10 @@ export function asWritten(findings: readonly Finding[], value: unknown): Finding
   };
   const unique = new Map<string, Finding>();
   for (const finding of findings) {
-    const { path, also, what, fix } = finding;
-    const changed = {
-      ...finding,
-      path: written(path),
-      ...(also ? { also: also.map(written) } : {}),
-    };
-    const key = `${changed.path.join('.')} ${what} ${fix}`;
-    if (!unique.has(key)) unique.set(key, changed);
+    const { also, what, fix } = finding;
+    const path = written(finding.path);
+    const changed = { ...finding, path, ...(also && { also: also.map(written) }) };
+    unique.getOrInsert(`${path.join('.')} ${what} ${fix}`, changed);
   }
   return [...unique.values()];
 }

@@ -6,7 +6,7 @@
 export { shownPath } from '../platform/command-line.ts';
 export { udpAddressesOf } from '../radio/udp/file-rules.ts';
 export { boardOf, membersOnBoard, PADS_VARIABLE, padsHostedBy } from '../settings/board-of.ts';
-export { configError, type Problem, problemText } from '../settings/config-error.ts';
+export { configError, problemText } from '../settings/config-error.ts';
 export { type BoardRole, isShippedBoard, shippedBoardFile } from '../settings/default-boards.ts';
 export {
   chargingOf,
@@ -95,7 +95,13 @@ export {
 } from '../settings/text/read-file.ts';
 export { type NotifyFormat, parseWebhookUrl } from '../settings/webhook-url.ts';
 export { writtenGuard } from '../settings/written-members.ts';
-export { batteryPaths } from './battery-entry.ts';
+export {
+  batteryPaths,
+  GAUGE_NAMES,
+  hasBatteryWarning,
+  measuredEntry,
+  unmeasuredBatteryHints,
+} from './battery-entry.ts';
 export {
   type BatteryField,
   batteryEntries,
@@ -123,7 +129,7 @@ export {
   identicalMembersInText,
   numberingInText,
 } from './installed-numbering.ts';
-export { type LoadOptions, loadSwarm, loadZones } from './load.ts';
+export { type LoadOptions, loadSwarm, loadZones, resolveMemberId } from './load.ts';
 export { namesIn } from './locations.ts';
 export {
   lockKey,
@@ -138,7 +144,6 @@ export {
 } from './members-lock.ts';
 export { notifyPaths } from './notify-entry.ts';
 export { zoneSharers } from './radio-entry.ts';
-export { resolveMemberId } from './resolve-member.ts';
 export { derivedRank } from './roster.ts';
 export { swarmSchema } from './schema.ts';
 export { secretWarnings } from './secret-warnings.ts';
@@ -151,12 +156,6 @@ export {
   sshAddressOf,
   sshDestination,
 } from './ssh-entry.ts';
-export {
-  GAUGE_NAMES,
-  hasBatteryWarning,
-  measuredEntry,
-  unmeasuredBatteryHints,
-} from './stated-battery.ts';
 export { numberingOfStates, type StoredNumbering, statesOf } from './stored-numbering.ts';
 export { validateTimes } from './validate.ts';
 export { validateCharging } from './validate-charging.ts';

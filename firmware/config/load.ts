@@ -5,6 +5,7 @@
 
 import { resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
+import { nameKey } from '../../src/common/display-name.ts';
 import type { Roster } from '../../src/protocol/index.ts';
 import { withDockedLease } from '../../src/radio/timing.ts';
 import { ownWithoutRun } from '../body/user-program.ts';
@@ -26,12 +27,13 @@ import {
 } from '../settings/finding.ts';
 import { renumber, withoutOrderMarks } from '../settings/numbering.ts';
 import type { BoardConfig, SwarmConfig } from '../settings/swarm-config.ts';
-import { resolveBatteries } from './battery-entry.ts';
+import { resolveBatteries, resolveStatedBatteries } from './battery-entry.ts';
 import { resolveBoard } from './board-entry.ts';
-import { readBoards, type SwarmBoards } from './boards.ts';
-import { validateBridge } from './bridge-entry.ts';
+import { readBoards, type SwarmBoards, slowestUndock } from './boards.ts';
+import { validateBridge } from './broker-entry.ts';
 import { frozen } from './compiled.ts';
 import { deriveSettings, validateDerived, type ZoneSource } from './derived-settings.ts';
+import { namesIn } from './display-names.ts';
 import { findHostedPads, sharedAddressWarnings } from './hosted-pads.ts';
 import { completeHubPads } from './hub-guard.ts';
 import { asWritten, withListedRobots } from './identical-robots.ts';
@@ -43,10 +45,8 @@ import type { SwarmFile } from './schema.ts';
 import { applySettings } from './settings.ts';
 import { checkShape } from './shape.ts';
 import { sshDestination } from './ssh-entry.ts';
-import { resolveStatedBatteries } from './stated-battery.ts';
 import { resolveTelemetry } from './telemetry-entry.ts';
 import { addedPads, validateSwarm } from './validate.ts';
-import { slowestUndock } from './validate-boards.ts';
 import { chargingWarnings } from './validate-charging.ts';
 import { validateIdenticalRobotLinks } from './validate-radio.ts';
 import { misleadingValues, pastedSecrets, warningsIn } from './warnings.ts';
@@ -93,13 +93,27 @@ export function loadZones(path: string, options: LoadOptions = {}): readonly Swa
   return loaded as SwarmConfig[];
 }
 
+/**
+ * Translates what the user typed for a member to its ID. Returns any text that is not a display name
+ * unchanged, also if the file is missing or invalid, so the caller reports these cases as for an ID.
+ */
+export function resolveMemberId(path: string, typed: string, set: readonly string[] = []): string {
+  const members = orConfigError(() => {
+    const chosen = readZones(path, { set });
+    for (const { value } of chosen.zones) applySettings(value, chosen.set);
+    return chosen.zones.flatMap(({ value }) => namesIn(value));
+  });
+  if (members instanceof ConfigError || members.some(({ id }) => id === typed)) return typed;
+  return members.find(({ name }) => name !== null && nameKey(name) === nameKey(typed))?.id ?? typed;
+}
+
 /** A setting that is written once but applies to many members or zones is reported once. */
 function deduplicate(problems: readonly Problem[]): Problem[] {
   const reported = new Map<string, Problem>();
   for (const problem of problems) {
     const { where, path, mend: hint } = problem;
     const key = [where, path.replaceAll(/\.\d+/g, ''), hint].join('\n');
-    if (!reported.has(key)) reported.set(key, problem);
+    reported.getOrInsert(key, problem);
   }
   return [...reported.values()];
 }
@@ -154,10 +168,8 @@ function loadZone(source: ZoneSource, path: string, options: LoadOptions): Swarm
   const suspicious = [
     // Correcting the path alone would leave a member without its state.
     ...suspectsOf(source, settings).map((one) => {
-      return {
-        ...one,
-        mend: `${one.mend}; if the character is part of a path, also rename that file or directory`,
-      };
+      const rename = 'if the character is part of a path, also rename that file or directory';
+      return { ...one, mend: `${one.mend}; ${rename}` };
     }),
     ...misreadingsOf(source, settings),
     ...located([
@@ -168,11 +180,14 @@ function loadZone(source: ZoneSource, path: string, options: LoadOptions): Swarm
       ...sharedAddressWarnings(written),
     ]),
   ];
-  const warnings = [...suspicious.map(problemText), ...now.warnings];
-  warnings.push(...(numbers?.warnings ?? []));
   const batteries = resolveBatteries(source, settings, locations.folder);
   const { stated, warnings: mistakes } = resolveStatedBatteries(batteries, config);
-  warnings.push(...mistakes);
+  const warnings = [
+    suspicious.map(problemText),
+    now.warnings,
+    numbers?.warnings ?? [],
+    mistakes,
+  ].flat();
   return frozen({
     ...config,
     ...(hostedPads.length > 0 && { hostedPads }),

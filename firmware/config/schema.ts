@@ -10,16 +10,14 @@ import { described, optional } from '../settings/schema-kit.ts';
 import { SIGNED_NAMES } from '../settings/swarm-config.ts';
 import { batteryEntry } from './battery-entry.ts';
 import { boardEntry } from './board-entry.ts';
-import { bridgeSchema } from './bridge-entry.ts';
-import { brokerSchema, optionalText } from './broker-entry.ts';
+import { bridgeSchema, brokerSchema, optionalText } from './broker-entry.ts';
 import { chargingSchema, robotChargingSchema } from './charging-entry.ts';
+import { displayName, name } from './display-names.ts';
 import { robotsEntry } from './identical-robots.ts';
-import { displayName, name } from './name-entry.ts';
 import { notifySchema } from './notify-entry.ts';
 import { radioSchema } from './radio-entry.ts';
 import { memberSshSchema, swarmSshSchema } from './ssh-entry.ts';
-import { telemetrySchema } from './telemetry-entry.ts';
-import { updateSchema } from './update-entry.ts';
+import { telemetrySchema, updateSchema } from './telemetry-entry.ts';
 
 const MAX_RANK = 2 ** 32 - 1;
 /** The largest lease that an ADMIT can carry. */

@@ -7,7 +7,7 @@
  */
 
 import { boardMapping } from '../body/bodies.ts';
-import { ConfigError, type Problem } from '../settings/config-error.ts';
+import { ConfigError, type Problem, unlocated } from '../settings/config-error.ts';
 import type { Setting } from '../settings/finding.ts';
 import { misreadings } from '../settings/misreadings.ts';
 import { suggestion } from '../settings/nearest.ts';
@@ -18,81 +18,55 @@ import type { Cause } from '../settings/yaml-causes.ts';
 
 /** Applies the values of --set to `value`, in order and in place. Throws ConfigError. */
 export function applySettings(value: Record<string, unknown>, texts: readonly string[]): Setting[] {
-  const settings: Setting[] = [];
-  const problems: Problem[] = [];
-  for (const text of texts) {
-    const option = `--set ${withoutSecrets(text)}`;
-    const problemOf = ({ what, fix }: Omit<Cause, 'offset'>): Problem => ({
-      where: option,
-      line: null,
-      column: null,
-      path: '',
-      what,
-      mend: fix,
-    });
-    const refuse = (what: string, fix: string): void => {
-      problems.push(problemOf({ what, fix }));
-    };
-    const split = /^\s*([^=]*?)\s*=(.*)$/s.exec(text);
-    const parts = split?.[1]?.split('.') ?? [];
-    if (split === null || parts.includes('')) {
-      refuse(
-        split === null ? "missing '='" : 'the setting name is empty or has an empty part',
-        'use path=value, for example --set timing.leaseMs=3000',
-      );
-      continue;
-    }
-    // UDP addresses such as %id.local:7440 and [fd00::1]:7440 are not valid YAML without quotes.
-    const typed = split[2]!.trim();
-    const isAddress = /^(%|\[[^\]\s]+\]:\d+$)/.test(typed);
-    const yaml = readYaml(isAddress ? JSON.stringify(typed) : split[2]!, {
-      allowsUnknownTags: true,
-    });
-    if (Array.isArray(yaml)) {
-      const [{ what, fix }] = yaml as [Cause];
-      refuse(what, fix);
-      continue;
-    }
-    const path = set(value, parts, yaml.value, refuse);
-    if (path === null) continue;
-    settings.push({
-      path,
-      option,
-      typed,
-      typedAt: (inside) => typedAt(yaml.document, inside),
-      ...(yaml.suspect && { suspect: problemOf(yaml.suspect) }),
-      misreadings: misreadings(yaml.document, split[2]!, { isOption: true }).map(problemOf),
-    });
-  }
+  const results = texts.map((text) => apply(value, text));
+  const problems = results.filter((result) => 'mend' in result);
   if (problems.length > 0) throw new ConfigError('the command line', problems);
-  return settings;
+  return results as Setting[];
 }
 
-type Refuse = (what: string, fix: string) => void;
+function apply(value: Record<string, unknown>, text: string): Setting | Problem {
+  const option = `--set ${withoutSecrets(text)}`;
+  const problemOf = ({ what, fix }: Refusal): Problem => unlocated(option, what, fix);
+  const [, name, written = ''] = /^\s*([^=]*?)\s*=(.*)$/s.exec(text) ?? [];
+  const parts = name?.split('.');
+  if (parts === undefined || parts.includes('')) {
+    const what = parts ? 'the setting name is empty or has an empty part' : "missing '='";
+    return problemOf({ what, fix: 'use path=value, for example --set timing.leaseMs=3000' });
+  }
+  // UDP addresses such as %id.local:7440 and [fd00::1]:7440 are not valid YAML without quotes.
+  const typed = written.trim();
+  const isAddress = /^(%|\[[^\]\s]+\]:\d+$)/.test(typed);
+  const yaml = readYaml(isAddress ? JSON.stringify(typed) : written, { allowsUnknownTags: true });
+  if (Array.isArray(yaml)) return problemOf(yaml[0]!);
+  const path = set(value, parts, yaml.value);
+  if ('fix' in path) return problemOf(path);
+  return {
+    path,
+    option,
+    typed,
+    typedAt: (inside) => typedAt(yaml.document, inside),
+    ...(yaml.suspect && { suspect: problemOf(yaml.suspect) }),
+    misreadings: misreadings(yaml.document, written, { isOption: true }).map(problemOf),
+  };
+}
 
-/** Returns the path with ids replaced by indices, or null if the setting was refused. */
-function set(
-  root: Record<string, unknown>,
-  parts: readonly string[],
-  to: unknown,
-  refuse: Refuse,
-): Path | null {
+type Refusal = Omit<Cause, 'offset'>;
+
+/** Returns the path with ids replaced by indices. */
+function set(root: Record<string, unknown>, parts: readonly string[], to: unknown): Path | Refusal {
   let at: unknown = root;
   const path: (string | number)[] = [];
   for (const [index, part] of parts.entries()) {
     const isLast = index === parts.length - 1;
     if (Array.isArray(at) && pathText(path) === 'radio' && !/^\d+$/.test(part)) {
-      const link = linkOf(at, part, refuse);
-      if (link === null) return null;
+      const link = linkOf(at, part);
+      if (typeof link !== 'number') return link;
       path.push(link);
       at = at[link];
     }
     if (Array.isArray(at)) {
-      const item = itemOf(at, part);
-      if (item === null) {
-        refuseItem(at, part, pathText(path), refuse);
-        return null;
-      }
+      const item = itemOf(at, part, pathText(path));
+      if (typeof item !== 'number') return item;
       path.push(item);
       if (isLast) at[item] = to;
       else at = at[item];
@@ -101,11 +75,8 @@ function set(
       if (isLast) put(at, part, to);
       else at = inside(at, part);
     } else {
-      refuse(
-        `${pathText(path)} is ${describe(at)}, so it has no setting '${part}'`,
-        `set the whole value of ${pathText(path)} instead`,
-      );
-      return null;
+      const what = `${pathText(path)} is ${describe(at)}, so it has no setting '${part}'`;
+      return { what, fix: `set the whole value of ${pathText(path)} instead` };
     }
   }
   return path;
@@ -129,36 +100,27 @@ function put(mapping: Record<string, unknown>, key: string, value: unknown): voi
   Object.defineProperty(mapping, key, plain);
 }
 
-/** The index of the only link of the transport `name`, or null if the setting was refused. */
-function linkOf(links: readonly unknown[], name: string, refuse: Refuse): number | null {
+/** The index of the only link of the transport `name`. */
+function linkOf(links: readonly unknown[], name: string): number | Refusal {
   const keys = links.map((link) => (isMapping(link) ? Object.keys(link) : []));
   const found = keys.flatMap((names, index) => (names.includes(name) ? [index] : []));
   if (found.length === 1) return found[0]!;
   if (found.length > 1) {
     const paths = found.map((index) => `radio.${index}.${name}`).join(' or ');
-    refuse(`radio has ${found.length} ${name} links`, `select one: ${paths}`);
-  } else {
-    const fix = `${suggestion(name, [...new Set(keys.flat())])} (to add a link, set the whole radio list)`;
-    refuse(`radio has no '${name}' link`, fix);
+    return { what: `radio has ${found.length} ${name} links`, fix: `select one: ${paths}` };
   }
-  return null;
+  const fix = `${suggestion(name, [...new Set(keys.flat())])} (to add a link, set the whole radio list)`;
+  return { what: `radio has no '${name}' link`, fix };
 }
 
-function itemOf(list: readonly unknown[], part: string): number | null {
-  const isNumber = /^\d{1,4}$/.test(part);
-  const index = isNumber
+function itemOf(list: readonly unknown[], part: string, where: string): number | Refusal {
+  const index = /^\d{1,4}$/.test(part)
     ? Number(part)
     : list.findIndex((item) => isMapping(item) && item.id === part);
-  return index >= 0 && index < list.length ? index : null;
-}
-
-function refuseItem(list: readonly unknown[], part: string, where: string, refuse: Refuse): void {
+  if (index >= 0 && index < list.length) return index;
+  const what = `${where} has no entry '${part}'`;
+  if (list.length === 0) return { what, fix: `add entries to ${where} first` };
+  if (/^\d+$/.test(part)) return { what, fix: `use an index from 0 to ${list.length - 1}` };
   const ids = list.flatMap((item) => (isMapping(item) ? [String(item.id)] : []));
-  const fix = /^\d+$/.test(part)
-    ? `use an index from 0 to ${list.length - 1}`
-    : suggestion(part, ids);
-  refuse(
-    `${where} has no entry '${part}'`,
-    list.length === 0 ? `add entries to ${where} first` : fix,
-  );
+  return { what, fix: suggestion(part, ids) };
 }

@@ -20,7 +20,7 @@ import {
   withoutSecrets,
 } from '../settings/path.ts';
 import { hasSmallUnit, readingsOf } from '../settings/written-number.ts';
-import { timeHint } from './schedule-entry.ts';
+import { timeHint } from './charging-entry.ts';
 import { swarmSchema, type WrittenSwarm } from './schema.ts';
 
 type Issue = z.core.$ZodIssue;
@@ -33,6 +33,14 @@ interface SchemaContext {
   readonly schema: z.core.$ZodType;
   readonly root: unknown;
   readonly at: Path;
+}
+
+/** The part of the document that an issue is about. */
+interface Place {
+  readonly path: Path;
+  readonly value: unknown;
+  /** Undefined if the schema has no such part. */
+  readonly schema: z.core.$ZodType | undefined;
 }
 
 interface ShapeFinding extends Finding {
@@ -77,73 +85,61 @@ function withoutMisspelt(findings: readonly ShapeFinding[]): Finding[] {
 function findingsOf(issue: Issue, base: Path, context: SchemaContext): ShapeFinding[] {
   const path = [...base, ...issue.path.map((part) => (typeof part === 'symbol' ? '' : part))];
   const value = valueAt(context.root, path);
+  const place: Place = { path, value, schema: schemaAt(path, context) };
   const text = pathText(path);
   const invalid = invalidValue(path, value);
-  if (meansNone(value) && isSwitchedOn(path, issue, context))
-    return [{ path, what: invalid, fix: `to turn ${path.at(-1)} off, remove the setting` }];
+  const report = (what: string, fix = exampleOf(place)): ShapeFinding[] => [{ path, what, fix }];
+  if (['invalid_type', 'invalid_union', 'invalid_value'].includes(issue.code)) {
+    if (value === undefined) return [missing(place)];
+    if (meansNone(value) && isSwitchedOn(place, issue))
+      return report(invalid, `to turn ${path.at(-1)} off, remove the setting`);
+  }
   switch (issue.code) {
     case 'unrecognized_keys':
-      return issue.keys.slice(0, MAX_FINDINGS).map((key) => unknownKey(path, key, context));
+      return issue.keys.slice(0, MAX_FINDINGS).map((key) => unknownKey(place, key));
     case 'invalid_type':
-      if (value === undefined) return [missing(path, context)];
-      return [typeMismatch(path, issue.expected, context)];
+      return [typeMismatch(place, issue.expected)];
     case 'invalid_union': {
-      if (value === undefined) return [missing(path, context)];
       const branch = issue.errors.find((issues) => fits(issues, value));
       if (branch !== undefined) return findingsOfAll(branch, path, context);
       const takesNumber = issue.errors.some(([first]) => isNumberExpected(first));
-      const hint =
-        (takesNumber && rewriteHint(path, 'number', context)) || exampleOf(path, context);
-      return [{ path, what: mustBe(path, kindsAt(path, context), value), fix: hint }];
+      const hint = (takesNumber && rewriteHint(place, 'number')) || exampleOf(place);
+      return report(mustBe(place, kindsAt(place)), hint);
     }
-    case 'invalid_value': {
-      if (value === undefined) return [missing(path, context)];
-      const names = issue.values.map(String);
-      const hint =
-        typeof value === 'string'
-          ? suggestion(value, names)
-          : `use one of: ${issue.values.map(asWritten).join(', ')}`;
-      return [{ path, what: invalid, fix: hint }];
+    case 'invalid_value':
+      if (typeof value === 'string')
+        return report(invalid, suggestion(value, issue.values.map(String)));
+      return report(invalid, `use one of: ${issue.values.map(asWritten).join(', ')}`);
+    case 'too_small': {
+      if (Array.isArray(value) && value.length > 0)
+        return report(
+          `${text} must have at least ${issue.minimum} entries, but has ${value.length}`,
+        );
+      if (value === '' || Array.isArray(value)) return report(`${text} must not be empty`);
+      const limit = `${issue.inclusive ? 'at least' : 'greater than'} ${issue.minimum}`;
+      return report(`${text} must be ${limit}, but is ${value}`, 'use a higher value');
     }
-    case 'too_small':
-      if (Array.isArray(value) && value.length > 0) {
-        const what = `${text} must have at least ${issue.minimum} entries, but has ${value.length}`;
-        return [{ path, what, fix: exampleOf(path, context) }];
-      }
-      if (value === '' || Array.isArray(value))
-        return [{ path, what: `${text} must not be empty`, fix: exampleOf(path, context) }];
-      return [
-        {
-          path,
-          what: `${text} must be ${issue.inclusive ? 'at least' : 'greater than'} ${issue.minimum}, but is ${value}`,
-          fix: 'use a higher value',
-        },
-      ];
     case 'too_big':
-      if (Array.isArray(value) && path.at(-1) === 'place') {
-        const what = `${text} must have ${issue.maximum} entries, but has ${value.length}`;
-        return [{ path, what, fix: 'use a decimal point instead of a comma, as in [4, 2.5]' }];
-      }
-      if (Array.isArray(value) && text !== 'robots') {
-        const what = `${text} can have at most ${issue.maximum} entries, but has ${value.length}`;
-        return [{ path, what, fix: 'remove the extra entries' }];
-      }
-      if (Array.isArray(value)) {
-        const what = `a zone can have at most ${issue.maximum} robots, but this one has ${value.length}`;
-        return [{ path, what, fix: 'split it into several zones' }];
-      }
-      return [
-        {
-          path,
-          what: `${text} must be at most ${issue.maximum}, but is ${value}`,
-          fix: 'use a lower value',
-        },
-      ];
+      return report(...tooBig(place, issue.maximum));
     case 'custom':
-      return [ownCheck(path, value, issue.message)];
+      return [ownCheck(place, issue.message)];
     default:
-      return [{ path, what: invalid, fix: issue.message }];
+      return report(invalid, issue.message);
   }
+}
+
+function tooBig({ path, value }: Place, maximum: number | bigint): [what: string, fix: string] {
+  const text = pathText(path);
+  if (!Array.isArray(value))
+    return [`${text} must be at most ${maximum}, but is ${value}`, 'use a lower value'];
+  if (text === 'robots') {
+    const what = `a zone can have at most ${maximum} robots, but this one has ${value.length}`;
+    return [what, 'split it into several zones'];
+  }
+  const count = `${maximum} entries, but has ${value.length}`;
+  return path.at(-1) === 'place'
+    ? [`${text} must have ${count}`, 'use a decimal point instead of a comma, as in [4, 2.5]']
+    : [`${text} can have at most ${count}`, 'remove the extra entries'];
 }
 
 function isNumberExpected(issue: Issue | undefined): boolean {
@@ -157,7 +153,7 @@ function asWritten(value: unknown): string {
 }
 
 /** The message of a custom check is either `fix` or `problem; fix`. */
-function ownCheck(path: Path, value: unknown, message: string): ShapeFinding {
+function ownCheck({ path, value }: Place, message: string): ShapeFinding {
   const text = pathText(path);
   const [what, ...hint] = message.split('; ');
   if (hint.length > 0) return { path, what: `${text}: ${what}`, fix: hint.join('; ') };
@@ -174,77 +170,62 @@ function meansNone(value: unknown): boolean {
 }
 
 /** Whether the setting is an optional feature that is turned off by omitting it. */
-function isSwitchedOn(path: Path, issue: Issue, context: SchemaContext): boolean {
-  const isOfKind = ['invalid_type', 'invalid_union', 'invalid_value'].includes(issue.code);
+function isSwitchedOn({ schema }: Place, issue: Issue): boolean {
   const isSwitch = issue.code === 'invalid_type' && ['boolean', 'number'].includes(issue.expected);
-  return isOfKind && !isSwitch && schemaAt(path, context) instanceof z.ZodOptional;
+  return !isSwitch && schema instanceof z.ZodOptional;
 }
 
 /** The fix for a text such as `35 %`, `120,000` or `yes` that stands for a number or a boolean. */
-function rewriteHint(path: Path, expected: string, context: SchemaContext): string | null {
-  const value = valueAt(context.root, path);
+function rewriteHint(place: Place, expected: string): string | null {
+  const { path, value } = place;
   if (typeof value !== 'string') return null;
   const word = value.trim().toLowerCase();
-  const key = path.at(-1);
-  const use = typeof key === 'string' ? `use ${key}: ` : 'use ';
+  const use = `use ${keyPrefix(path)}`;
   if (expected === 'boolean')
     return ON.includes(word) || OFF.includes(word) ? `${use}${ON.includes(word)}` : null;
   if (expected !== 'number' && expected !== 'int') return null;
   const [first, decimal] = readingsOf(word.replace(/ ?%$/, ''));
   if (first === undefined) return null;
-  const takesFractions =
-    !hasSmallUnit(path) && isFit(Math.trunc(Number(decimal)) + 0.5, path, context);
+  const takesFractions = !hasSmallUnit(path) && accepts(place, Math.trunc(Number(decimal)) + 0.5);
   if (decimal === undefined || !takesFractions) return `${use}${first}`;
-  if (!isFit(Number(first), path, context)) return `${use}${decimal}`;
+  if (!accepts(place, Number(first))) return `${use}${decimal}`;
   return `${use}${first} if the separator marks thousands, or ${decimal} if it marks decimals`;
 }
 
-function typeMismatch(path: Path, expected: string, context: SchemaContext): ShapeFinding {
-  const value = valueAt(context.root, path);
-  const [example] = metaOf(path, context).examples;
+/** `rank: `, or nothing for an entry of a list. */
+function keyPrefix(path: Path): string {
+  const key = path.at(-1);
+  return typeof key === 'string' ? `${key}: ` : '';
+}
+
+function typeMismatch(place: Place, expected: string): ShapeFinding {
+  const { path, value } = place;
+  const [example] = metaOf(place).examples;
+  const isNumberFor = (text: RegExp): boolean =>
+    typeof value === 'number' && typeof example === 'string' && text.test(example);
+  const what = mustBe(place, TYPE_LABELS[expected] ?? expected);
+  const finding = { path, what, fix: rewriteHint(place, expected) ?? exampleOf(place) };
   // An example that starts with a number is an amount such as 30s, unless it is a time of day.
-  if (typeof value === 'number' && typeof example === 'string' && /^\d+(?![\d:])/.test(example)) {
+  if (isNumberFor(/^\d+(?![\d:])/))
+    return { ...finding, what: `${pathText(path)} needs a unit, but is ${describe(value)}` };
+  if (isNumberFor(/^(?:[a-z]{3} )?\d\d:\d\d$/))
     return {
-      path,
-      what: `${pathText(path)} needs a unit, but is ${describe(value)}`,
-      fix: exampleOf(path, context),
+      ...finding,
+      withTyped: (typed) => ({ what: invalidValue(path, typed), fix: timeHint(typed) }),
     };
-  }
-  const what = mustBe(path, TYPE_LABELS[expected] ?? expected, value);
-  if (Array.isArray(value) && path[0] === 'radio' && path.at(-1) === 'mqtt')
-    return {
-      path,
-      what,
-      fix: 'use a separate link for each broker: radio: [{ mqtt: URL }, { mqtt: URL }]',
-    };
-  const rewrite = rewriteHint(path, expected, context);
-  if (rewrite !== null) return { path, what, fix: rewrite };
-  const finding = { path, what, fix: exampleOf(path, context) };
-  if (
-    typeof value === 'number' &&
-    typeof example === 'string' &&
-    /^(?:[a-z]{3} )?\d\d:\d\d$/.test(example)
-  ) {
-    const withTyped = (typed: string) => ({
-      what: invalidValue(path, typed),
-      fix: timeHint(typed),
-    });
-    return { ...finding, withTyped };
+  if (Array.isArray(value) && path[0] === 'radio' && path.at(-1) === 'mqtt') {
+    const fix = 'use a separate link for each broker: radio: [{ mqtt: URL }, { mqtt: URL }]';
+    return { path, what, fix };
   }
   const isWord = typeof value === 'number' || typeof value === 'boolean';
   // For a setting that accepts any text, such as a path, adding quotes is not the fix.
-  const isName = isFit(String(value), path, context) && !isFit(' ', path, context);
-  if (expected !== 'string' || !isWord || !isName) return finding;
-  const key = path.at(-1);
-  const name = typeof key === 'string' ? `${key}: ` : '';
-  const withTyped = (typed: string) => ({
-    what,
-    fix: `put the value in quotes: ${name}"${typed}"`,
-  });
-  return { ...finding, withTyped };
+  if (expected !== 'string' || !isWord || !accepts(place, String(value)) || accepts(place, ' '))
+    return finding;
+  const quote = `put the value in quotes: ${keyPrefix(path)}`;
+  return { ...finding, withTyped: (typed) => ({ what, fix: `${quote}"${typed}"` }) };
 }
 
-function mustBe(path: Path, expected: string, value: unknown): string {
+function mustBe({ path, value }: Place, expected: string): string {
   return `${pathText(path)} must be ${expected}, but is ${describe(value)}`;
 }
 
@@ -259,8 +240,8 @@ const TYPE_LABELS: Readonly<Record<string, string>> = {
   record: 'a mapping',
 };
 
-function unknownKey(path: Path, key: string, context: SchemaContext): ShapeFinding {
-  const keys = keysAt(path, context);
+function unknownKey({ path, schema }: Place, key: string): ShapeFinding {
+  const keys = branchesOf(schema).flatMap((one) => (isObject(one) ? Object.keys(one.shape) : []));
   const near = nearest(key, keys);
   // A URL that was pasted into a mapping becomes a key.
   const shown = path[0] === 'notify' ? key.replace(/^.*[/@].*$/s, '...') : withoutSecrets(key);
@@ -273,11 +254,12 @@ function unknownKey(path: Path, key: string, context: SchemaContext): ShapeFindi
   };
 }
 
-function missing(path: Path, context: SchemaContext): ShapeFinding {
-  const { description } = metaOf(path, context);
+function missing(place: Place): ShapeFinding {
+  const { path } = place;
+  const { description } = metaOf(place);
   const why = description === undefined ? '' : ` (${summaryOf(description)})`;
   const what = `${pathText(path)} is required${why}`;
-  return { path, isMissing: true, what, fix: exampleOf(path, context, 'add') };
+  return { path, isMissing: true, what, fix: exampleOf(place, 'add') };
 }
 
 /** The first sentence of a description, as a phrase. An acronym keeps its capital. */
@@ -287,15 +269,13 @@ function summaryOf(description: string): string {
 }
 
 /** `for example, use rank: 1`. */
-function exampleOf(path: Path, context: SchemaContext, verb = 'use'): string {
+function exampleOf(place: Place, verb = 'use'): string {
   // Ranks must differ, so each robot gets a different example.
-  const [robots, index, key] = path;
+  const [robots, index, key] = place.path;
   const isRank = robots === 'robots' && key === 'rank' && typeof index === 'number';
-  const example = isRank ? index + 1 : metaOf(path, context).examples[0];
+  const example = isRank ? index + 1 : metaOf(place).examples[0];
   if (example === undefined) return `${verb} a valid value`;
-  const last = path.at(-1);
-  const name = typeof last === 'string' ? `${last}: ` : '';
-  return `for example, ${verb} ${name}${inline(example)}`;
+  return `for example, ${verb} ${keyPrefix(place.path)}${inline(example)}`;
 }
 
 interface SettingMeta {
@@ -304,8 +284,7 @@ interface SettingMeta {
 }
 
 /** A setting's description and examples, from its schema or from one that it wraps. */
-function metaOf(path: Path, context: SchemaContext): SettingMeta {
-  const schema = schemaAt(path, context);
+function metaOf({ schema }: Place): SettingMeta {
   const candidates = schema === undefined ? [] : [schema, ...branchesOf(schema)];
   const metas = candidates.map((candidate) => z.globalRegistry.get(candidate) ?? {});
   const description = metas.find((word) => word.description !== undefined)?.description;
@@ -326,9 +305,8 @@ function fits(issues: readonly Issue[], value: unknown): boolean {
 }
 
 /** Describes the types that `path` accepts: `a string or a mapping`. */
-function kindsAt(path: Path, context: SchemaContext): string {
-  const schema = schemaAt(path, context);
-  const kinds = (schema === undefined ? [] : branchesOf(schema)).map((branch) => {
+function kindsAt({ schema }: Place): string {
+  const kinds = branchesOf(schema).map((branch) => {
     if (branch instanceof z.ZodArray) return TYPE_LABELS.array;
     if (branch instanceof z.ZodNumber) return TYPE_LABELS[branch.isInt ? 'int' : 'number'];
     return isObject(branch) ? TYPE_LABELS.object : TYPE_LABELS.string;
@@ -336,15 +314,7 @@ function kindsAt(path: Path, context: SchemaContext): string {
   return [...new Set(kinds)].join(', ').replace(/, (?!.*, )/, ' or ');
 }
 
-/** The valid keys of the mapping at `path`. */
-function keysAt(path: Path, context: SchemaContext): string[] {
-  const schema = schemaAt(path, context);
-  const shapes = schema === undefined ? [] : branchesOf(schema).filter(isObject);
-  return shapes.flatMap(({ shape }) => Object.keys(shape));
-}
-
-function isFit(value: unknown, path: Path, context: SchemaContext): boolean {
-  const schema = schemaAt(path, context);
+function accepts({ schema }: Place, value: unknown): boolean {
   return schema !== undefined && z.safeParse(schema, value).success;
 }
 
@@ -352,8 +322,7 @@ function isFit(value: unknown, path: Path, context: SchemaContext): boolean {
 function schemaAt(path: Path, { schema, at: base }: SchemaContext): z.core.$ZodType | undefined {
   let at: z.core.$ZodType | undefined = schema;
   for (const part of path.slice(base.length)) {
-    const branches: z.core.$ZodType[] = at === undefined ? [] : branchesOf(at);
-    at = branches
+    at = branchesOf(at)
       .map((branch) => {
         if (branch instanceof z.ZodArray)
           return typeof part === 'number' ? branch.element : undefined;
@@ -370,10 +339,10 @@ function isObject(schema: z.core.$ZodType): schema is z.ZodObject {
 }
 
 /** Unwraps optional and nullable schemas, and flattens unions. */
-function branchesOf(schema: z.core.$ZodType): z.core.$ZodType[] {
+function branchesOf(schema: z.core.$ZodType | undefined): z.core.$ZodType[] {
   if (schema instanceof z.ZodOptional || schema instanceof z.ZodNullable) {
     return branchesOf(schema.unwrap());
   }
   if (schema instanceof z.ZodUnion) return schema.options.flatMap(branchesOf);
-  return [schema];
+  return schema === undefined ? [] : [schema];
 }

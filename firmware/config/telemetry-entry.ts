@@ -1,15 +1,18 @@
-/** The key `telemetry` of the swarm file. */
+/** The key `telemetry` of the swarm file, and `update`, which uses its broker. */
 
 import * as z from 'zod';
 import { hasController } from '../../src/protocol/index.ts';
 import { linksIn } from '../radio/transports.ts';
 import { shownUrl } from '../settings/broker-url.ts';
-import { optional, reject, rule } from '../settings/schema-kit.ts';
+import type { Finding } from '../settings/finding.ts';
+import { isMapping, valueAt } from '../settings/path.ts';
+import { publicKeyBytes } from '../settings/public-key.ts';
+import { described, optional, reject, rule } from '../settings/schema-kit.ts';
 import { serialNumber } from '../settings/serial-number.ts';
 import { type TelemetryConfig, VDA_VERSIONS } from '../settings/swarm-config.ts';
 import { writtenGuard } from '../settings/written-members.ts';
 import { brokerUrl } from './broker-entry.ts';
-import { name } from './name-entry.ts';
+import { name } from './display-names.ts';
 import { hasNetworkLink } from './radio-entry.ts';
 
 const nodeUrls = z
@@ -94,4 +97,29 @@ export function resolveTelemetry(file: TelemetryFile): TelemetryConfig | null {
     vda5050,
     ...(vda5050SerialNumber && { vda5050SerialNumber }),
   };
+}
+
+const EXAMPLE_KEY = 'ed25519:MFYMDspwGJYFxLmQtWMEm7kwz5c2ZHM0pEqUQg2MsOY=';
+
+/** The public half of the release key that signs updates. Without it, members accept none. */
+export const updateSchema = described(
+  z.strictObject({
+    publicKey: described(
+      z.string().refine((text) => publicKeyBytes(text) !== null, {
+        error: 'use the ed25519:... value that roost keygen --release printed',
+      }),
+      'The public release key, as printed by roost keygen --release.',
+      EXAMPLE_KEY,
+    ),
+  }),
+  'Enables signed updates over MQTT (roost flash --ota). Disabled by default.',
+  { publicKey: EXAMPLE_KEY },
+);
+
+/** `value` may be invalid. */
+export function validateUpdate(value: unknown): Finding[] {
+  if (!isMapping(valueAt(value, ['update'])) || isMapping(valueAt(value, ['telemetry']))) return [];
+  const what = 'updates over MQTT require a telemetry broker';
+  const fix = 'add telemetry: { mqtt: ... }, or remove update';
+  return [{ path: ['update'], atKey: true, what, fix }];
 }

@@ -33,7 +33,7 @@ interface Merged {
 /** Contradictions between levels. `robots` are the paths of the robots' own levels. */
 export function validateCharging(
   value: unknown,
-  robots: readonly Path[] = robotLayers(value),
+  robots: readonly Path[] = robotLayers(value).filter((path) => isMapping(valueAt(value, path))),
 ): Finding[] {
   return [
     ...firstContradictions(value, robots),
@@ -147,7 +147,7 @@ export function chargingWarnings(value: unknown): Finding[] {
 }
 
 function ineffectiveLevels(value: unknown): Finding[] {
-  const robots = membersAt(value, 'robots').map(({ path }): Path => [...path, 'charging']);
+  const robots = robotLayers(value);
   const requestBelowOf = (layer: Path): number => merged(value, [SWARM, layer])[1].percent;
   const lowest = Math.min(...robots.map(requestBelowOf));
   const layers = [SWARM, ...robots, ...windowsOf(value).map(({ path }) => path)];
@@ -198,14 +198,10 @@ export function validateRobotPads(value: unknown): Finding[] {
       if (typeof id !== 'string' || pads.includes(id)) return [];
       const at = [...path, 'pads', index];
       const all = `use one of: ${pads.join(', ')}`;
-      if (idsOf('corridors').includes(id))
-        return [
-          {
-            path: at,
-            what: `${id} is a corridor, not a pad`,
-            fix: `remove it, because every robot may use every corridor (pads: ${pads.join(', ')})`,
-          },
-        ];
+      if (idsOf('corridors').includes(id)) {
+        const fix = `remove it, because every robot may use every corridor (pads: ${pads.join(', ')})`;
+        return [{ path: at, what: `${id} is a corridor, not a pad`, fix }];
+      }
       // Short ids such as p1 and p2 are all equally near.
       const near = id.length > 3 ? nearest(id, pads) : null;
       const fix = near === null ? all : `did you mean '${near}'?`;
@@ -226,9 +222,7 @@ function unusedPads(value: unknown): Finding[] {
 }
 
 function robotLayers(value: unknown): Path[] {
-  return membersAt(value, 'robots')
-    .map(({ path }): Path => [...path, 'charging'])
-    .filter((path) => isMapping(valueAt(value, path)));
+  return membersAt(value, 'robots').map(({ path }): Path => [...path, 'charging']);
 }
 
 /** Empty unless the whole schedule matches its schema. */

@@ -7,7 +7,6 @@
 import { MAX_PADS, robotsAccept } from '../../src/protocol/index.ts';
 import type { Finding } from '../settings/finding.ts';
 import { suggestion } from '../settings/nearest.ts';
-import { valueAt } from '../settings/path.ts';
 import { type NamedMember, namedMembersOf, writtenGuard } from '../settings/written-members.ts';
 
 type Named = Pick<NamedMember, 'id' | 'path'>;
@@ -21,20 +20,19 @@ interface Passage {
 export function validateCorridors(value: unknown): Finding[] {
   const corridors = namedMembersOf(value, 'corridors');
   const pads = namedMembersOf(value, 'pads');
-  const passages = pads.flatMap((pad) => passagesOf(value, pad));
-  if (corridors.length === 0 && passages.length === 0) return [];
+  const passages = pads.flatMap(passagesOf);
   return [
     ...passages.flatMap((passage) => unknownCorridor(passage, corridors)),
     ...corridors.flatMap((corridor) => idleCorridor(corridor, passages)),
     ...corridors.flatMap((corridor) => deadlock(corridor, passages)),
-    ...(corridors.length === 0 ? [] : pads.flatMap((pad) => barePad(value, pad))),
+    ...(corridors.length === 0 ? [] : pads.flatMap(barePad)),
     ...tooManyResources(pads.length, corridors.length),
   ];
 }
 
-function passagesOf(value: unknown, pad: Named): Passage[] {
+function passagesOf(pad: NamedMember): Passage[] {
   const path = [...pad.path, 'through'];
-  const through = valueAt(value, path);
+  const { through } = pad.member;
   if (!Array.isArray(through)) return [];
   return through.flatMap((id, index) =>
     typeof id === 'string' ? [{ pad, corridor: { id, path: [...path, index] } }] : [],
@@ -75,9 +73,9 @@ function deadlock({ id, path }: Named, passages: readonly Passage[]): Finding[] 
  * still on the pad. A restarted robot does not know which pad it is on, so this applies to all pads
  * of the zone.
  */
-function barePad(value: unknown, { id, path }: Named): Finding[] {
+function barePad({ id, path, member }: NamedMember): Finding[] {
   const guard = [...path, 'guard'];
-  if (!robotsAccept(writtenGuard(valueAt(value, path)))) return [];
+  if (!robotsAccept(writtenGuard(member))) return [];
   const what = `robots cannot guard pad ${id} because the zone has corridors: a second robot could be admitted while the first is still waiting to leave`;
   return [{ path: guard, also: [['corridors']], what, fix: 'set guard: controller' }];
 }

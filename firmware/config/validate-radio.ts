@@ -40,11 +40,8 @@ function repeatedLinks(links: readonly WrittenLink[]): Finding[] {
     const { transport, path } = link;
     const identity = identityOf(link);
     if (identity === null) return [];
-    const earlier = first.get(identity);
-    if (earlier === undefined) {
-      first.set(identity, path);
-      return [];
-    }
+    const earlier = first.getOrInsert(identity, path);
+    if (earlier === path) return [];
     const [one, other] = [earlier, path].map((each) => pathText(each.slice(0, -1)));
     const [what, fix] = transport.isRepeatable
       ? [

@@ -21,21 +21,20 @@ import { DEFAULT_LEAVE_MS, isTooShort, timingWith } from '../settings/defaults.t
 import type { Finding } from '../settings/finding.ts';
 import { isMapping, type Path, valueAt } from '../settings/path.ts';
 import { membersOf, type WrittenMember, writtenGuard } from '../settings/written-members.ts';
-import type { SwarmBoards } from './boards.ts';
+import { idleBoards, type SwarmBoards, sharedPorts, slowestUndock, type Undock } from './boards.ts';
 import { validateBroker } from './broker-entry.ts';
 import { validateNames } from './display-names.ts';
 import { defaultProfileIn, validateTransport } from './radio-entry.ts';
-import { validateUpdate } from './update-entry.ts';
-import { idleBoards, sharedPorts, slowestUndock, type Undock } from './validate-boards.ts';
+import { validateUpdate } from './telemetry-entry.ts';
 import { validateCharging, validateRobotPads } from './validate-charging.ts';
 import { validateCorridors } from './validate-corridors.ts';
 import { validateRadio } from './validate-radio.ts';
 
 export function validateSwarm(value: unknown, boards: SwarmBoards): Finding[] {
   return [
-    ...sameIds(value),
+    ...repeated(membersOf(value), 'id'),
     ...validateNames([value]).flat(),
-    ...sameRanks(value),
+    ...repeated(membersOf(value, 'robots'), 'rank'),
     ...tooManyPads(value),
     ...validateCorridors(value),
     ...laterRobots(value),
@@ -57,44 +56,19 @@ function guardsOf(members: readonly WrittenMember[]): Pick<PadEntry, 'guard'>[] 
   return members.map(({ path, member }) => writtenGuard(member, String(path[0])));
 }
 
-function sameIds(value: unknown): Finding[] {
-  return repeated(
-    membersOf(value),
-    'id',
-    (id, first) => `the ID '${id}' is already used by ${first}`,
-    'give each robot, pad and corridor a unique ID',
-  );
-}
-
-function sameRanks(value: unknown): Finding[] {
-  return repeated(
-    membersOf(value, 'robots'),
-    'rank',
-    (rank, first) => `rank ${rank} is already used by ${first}`,
-    'remove the rank, or give each robot a unique one',
-  );
-}
-
-function repeated(
-  members: readonly WrittenMember[],
-  key: string,
-  what: (value: unknown, first: string) => string,
-  fix: string,
-): Finding[] {
-  const first = new Map<unknown, WrittenMember>();
-  const findings: Finding[] = [];
-  for (const entry of members) {
-    const own = entry.member[key];
-    if (typeof own !== 'string' && typeof own !== 'number') continue;
-    const earlier = first.get(own);
-    if (earlier === undefined) first.set(own, entry);
-    else {
-      const also = [[...earlier.path, key]];
-      const path = [...entry.path, key];
-      findings.push({ path, also, what: what(own, earlier.path.join('.')), fix });
-    }
-  }
-  return findings;
+function repeated(members: readonly WrittenMember[], key: 'id' | 'rank'): Finding[] {
+  const first = new Map<unknown, Path>();
+  return members.flatMap(({ member, path }): Finding[] => {
+    const own = member[key];
+    const earlier = first.getOrInsert(own, path);
+    if (earlier === path || (typeof own !== 'string' && typeof own !== 'number')) return [];
+    const [subject, fix] =
+      key === 'id'
+        ? [`the ID '${own}'`, 'give each robot, pad and corridor a unique ID']
+        : [`rank ${own}`, 'remove the rank, or give each robot a unique one'];
+    const what = `${subject} is already used by ${earlier.join('.')}`;
+    return [{ path: [...path, key], also: [[...earlier, key]], what, fix }];
+  });
 }
 
 function tooManyPads(value: unknown): Finding[] {
@@ -181,7 +155,10 @@ function validateTiming(value: unknown, boards: SwarmBoards): Finding[] {
   const absent = defaultProfileIn(value);
   const name = isMapping(given) ? (given.profile ?? absent) : (given ?? absent);
   if (!(TIMING_PROFILES as readonly unknown[]).includes(name)) return [];
-  const numbers = { profile: name as string, ...numbersAt(value, ['timing']) };
+  const stated = Object.entries(isMapping(given) ? given : {}).filter(([, ms]) =>
+    Number.isFinite(ms),
+  );
+  const numbers = { profile: name as string, ...Object.fromEntries(stated) };
   // An assumed time to leave also determines the lease, but only a stated one can contradict it.
   const { undockMs } = slowestUndock(value, boards, DEFAULT_LEAVE_MS);
   const { timing } = timingWith(numbers, sharersIn(value), undockMs);
@@ -257,14 +234,4 @@ export function validateTimes(
     'set beatMs to at least 10 times slotMs',
   );
   return findings;
-}
-
-/** The entries of the mapping at `path` that are finite numbers. */
-function numbersAt(value: unknown, path: Path): Record<string, number> {
-  const mapping = valueAt(value, path);
-  if (!isMapping(mapping)) return {};
-  const pairs = Object.entries(mapping);
-  return Object.fromEntries(
-    pairs.filter((pair): pair is [string, number] => Number.isFinite(pair[1])),
-  );
 }

@@ -97,15 +97,9 @@ function homeAsFolder(value: unknown, path: Path, { folderOf, state }: Locations
   const actual =
     path[0] === 'state' && state.includes(home) ? state : resolve(folderOf(text), text);
   const meant = text.replace(home, () => homedir());
-  return [
-    {
-      path,
-      what: `'${home}' is not expanded here, so ${pathText(path)} resolves to ${actual}`,
-      fix: existsSync(actual)
-        ? `use ./${text} to keep that location, or stop the members, move it to ${meant} and use that path`
-        : `use ${meant}`,
-    },
-  ];
+  const what = `'${home}' is not expanded here, so ${pathText(path)} resolves to ${actual}`;
+  const keep = `use ./${text} to keep that location, or stop the members, move it to ${meant} and use that path`;
+  return [{ path, what, fix: existsSync(actual) ? keep : `use ${meant}` }];
 }
 
 /** Times this short suit only fast virtual robots, so they were probably meant as seconds. */

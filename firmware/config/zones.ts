@@ -164,20 +164,15 @@ export function zoneSource(source: Source, name: string | null, set?: readonly s
     const unfolded = expandIds(list, [key]);
     value[key] = unfolded.list;
     written.set(key, unfolded.written);
-    findings.push(...unfolded.findings);
+    findings.push(...unfolded.findings.map((one) => ({ ...one, path: pathInZone(one.path) })));
   }
-  refuse(
-    source,
-    findings.map((finding) => ({ ...finding, path: pathInZone(finding.path) })),
-  );
+  refuse(source, findings);
   return {
-    shown: source.shown,
+    ...source,
     value,
     isWritten:
       name === null && source.isWritten && JSON.stringify(value) === JSON.stringify(source.value),
     has: (path) => source.has(writtenPath(path)),
-    suspects: source.suspects,
-    misreadings: source.misreadings,
     typedAt: (path, options) => source.typedAt(writtenPath(path), options),
     positionOf: (path, key) =>
       implied.includes(String(path[0]))
@@ -215,32 +210,24 @@ function validateZones({ zone, zones }: Record<string, unknown>): Finding[] {
     return [{ path, what: `zones must be a mapping, but is ${describe(zones)}`, fix: EXAMPLE }];
   if (Object.keys(zones).length === 0)
     return [{ path, what: 'zones must not be empty', fix: EXAMPLE }];
-  const findings: Finding[] = [];
-  if (zone !== undefined)
-    findings.push({
-      path: ['zone'],
-      atKey: true,
-      what: 'zone and zones cannot be used together',
-      fix: 'remove one of them',
-    });
-  for (const [name, own] of Object.entries(zones)) {
-    const at = [...path, name];
-    if (own !== null && !isMapping(own))
-      findings.push({
-        path: at,
-        what: `zones.${name} must be a mapping, but is ${describe(own)}`,
-        fix: `use ${name}: {}, or list the settings that this zone overrides`,
-      });
-    for (const key of NOT_OF_ZONES)
-      if (isMapping(own) && key in own)
-        findings.push({
-          path: [...at, key],
-          atKey: true,
-          what: `${key} cannot be set inside a zone`,
-          fix: 'move it to the top level, or remove it',
-        });
+  const findings = Object.entries(zones).flatMap(([name, own]) => validateZone(name, own ?? {}));
+  if (zone === undefined) return findings;
+  const what = 'zone and zones cannot be used together';
+  return [{ path: ['zone'], atKey: true, what, fix: 'remove one of them' }, ...findings];
+}
+
+function validateZone(name: string, own: unknown): Finding[] {
+  if (!isMapping(own)) {
+    const what = `zones.${name} must be a mapping, but is ${describe(own)}`;
+    const fix = `use ${name}: {}, or list the settings that this zone overrides`;
+    return [{ path: ['zones', name], what, fix }];
   }
-  return findings;
+  return NOT_OF_ZONES.filter((key) => key in own).map((key) => ({
+    path: ['zones', name, key],
+    atKey: true,
+    what: `${key} cannot be set inside a zone`,
+    fix: 'move it to the top level, or remove it',
+  }));
 }
 
 /** `path` leads to the ID. A robot that `visits` only passes through. */
@@ -303,8 +290,7 @@ function refuseDuplicateSerialNumbers(zones: readonly Source[]): void {
     if (template !== undefined && !String(template).includes('%id')) continue;
     for (const { id } of membersIn({ ...zone, value }).filter((one) => one.path[0] === 'robots')) {
       const serial = serialNumber(String(value.swarm), id, template?.toString());
-      const other = first.get(serial) ?? { id, zone };
-      first.set(serial, other);
+      const other = first.getOrInsert(serial, { id, zone });
       if (other.id === id) continue;
       const what = `${other.id} and ${id} would both have the VDA 5050 serial number ${serial}`;
       const fix = 'use the same template in all zones, such as "%swarm_%id"';

@@ -40,7 +40,11 @@ export class ConfigError extends Error {
 
 /** An error with a single problem that has no line and column. */
 export function configError(where: string, what: string, hint: string): ConfigError {
-  return new ConfigError(where, [{ where, line: null, column: null, path: '', what, mend: hint }]);
+  return new ConfigError(where, [unlocated(where, what, hint)]);
+}
+
+export function unlocated(where: string, what: string, hint: string): Problem {
+  return { where, line: null, column: null, path: '', what, mend: hint };
 }
 
 /** The result of `read`, or the ConfigError that it throws. */

@@ -26,7 +26,7 @@ import { nodeCrypto } from '../platform/crypto.ts';
 import { attempt } from '../platform/errors.ts';
 import { flushFolder } from '../store/disk.ts';
 import { boardOf } from './board-of.ts';
-import { type ConfigError, configError } from './config-error.ts';
+import { configError } from './config-error.ts';
 import { KEY_TEXT_START, type KeyFile, parseKeyFile } from './key-text.ts';
 import type { KeyConfig, SwarmConfig } from './swarm-config.ts';
 import { decodeText, oddCharacters } from './text/decode.ts';
@@ -38,29 +38,30 @@ const BASE64 = /^[A-Za-z0-9+/_-]{42}[AEIMQUYcgkosw048]=?$/;
 /** Replaces `%id` in the key's path for a process that is not a member. */
 export const ADMINISTRATOR_ID = 'swarm';
 
-type KeyMaterial =
-  /** Only the swarm's first key: 32 bytes. */
-  | { readonly form: 'plain'; readonly key: Uint8Array }
-  | { readonly form: 'file'; readonly file: KeyFile };
+/** The 32 bytes of the swarm's first key, or a key file. */
+type KeyMaterial = Uint8Array | KeyFile;
 
 /** The 32 bytes of the current sending key. Throws ConfigError. */
 export function loadKey(
   config: { readonly key: KeyConfig },
   env: NodeJS.ProcessEnv = process.env,
 ): Uint8Array {
-  const material = loadKeyMaterial(config, env);
-  return material.form === 'plain' ? material.key : sendingKey(material.file.ring).key;
+  const { material } = loadKeyMaterial(config, env, ADMINISTRATOR_ID);
+  return material instanceof Uint8Array ? material : sendingKey(material.ring).key;
 }
 
-/** The key in its stored form. `id` replaces `%id` in its path. Throws ConfigError. */
-export function loadKeyMaterial(
+/** The key in its stored form, and its source for messages. `id` replaces `%id` in its path. */
+function loadKeyMaterial(
   config: Pick<SwarmConfig, 'key' | 'hostedPads'>,
-  env: NodeJS.ProcessEnv = process.env,
-  id: string = ADMINISTRATOR_ID,
-): KeyMaterial {
-  return 'env' in config.key
-    ? keyOfVariable(config.key.env, env)
-    : keyOfFile(ownKeyPath(config, config.key.file, id));
+  env: NodeJS.ProcessEnv,
+  id: string,
+): { readonly material: KeyMaterial; readonly where: string } {
+  if ('env' in config.key) {
+    const where = `environment variable ${config.key.env}`;
+    return { material: keyOfVariable(config.key.env, env, where), where };
+  }
+  const path = ownKeyPath(config, config.key.file, id);
+  return { material: keyOfFile(path), where: shownPath(path) };
 }
 
 /** The path of a member's key file. */
@@ -74,38 +75,19 @@ export function hostedKeyPath(file: string, id: string): string {
 }
 
 /** The file that this member reads. A hosted pad without a key of its own uses the swarm's. */
-export function ownKeyPath(
-  config: Pick<SwarmConfig, 'hostedPads'>,
-  file: string,
-  id: string,
-): string {
+function ownKeyPath(config: Pick<SwarmConfig, 'hostedPads'>, file: string, id: string): string {
   const hosted = hostedKeyPath(file, id);
   return boardOf(config, id) !== id && existsSync(hosted) ? hosted : keyPath(file, id);
 }
 
-function keyOfVariable(name: string, env: NodeJS.ProcessEnv): KeyMaterial {
+function keyOfVariable(name: string, env: NodeJS.ProcessEnv, where: string): KeyMaterial {
   const text = withoutWrapping(env[name] ?? '');
-  const where = `environment variable ${name}`;
   if (text === '') {
-    throw configError(
-      where,
-      'no key is set',
-      `set it to the swarm key, or for a new swarm run: export ${name}=$(roost keygen -)`,
-    );
+    const fix = `set it to the swarm key, or for a new swarm run: export ${name}=$(roost keygen -)`;
+    throw configError(where, 'no key is set', fix);
   }
-  if (text.startsWith(KEY_TEXT_START)) return { form: 'file', file: requireKeyFile(text, where) };
-  const key = parseKeyText(text);
-  if (key === null) {
-    throw (
-      strayCharacter(text, where) ??
-      configError(
-        where,
-        `not a valid key (${text.length} characters)`,
-        'use 32 bytes in base64 or as 64 hex digits, which is what "roost keygen -" prints',
-      )
-    );
-  }
-  return { form: 'plain', key: usable(key, where) };
+  const fix = 'use 32 bytes in base64 or as 64 hex digits, which is what "roost keygen -" prints';
+  return keyInText(text, where, `not a valid key (${text.length} characters)`, fix);
 }
 
 function keyOfFile(path: string): KeyMaterial {
@@ -116,24 +98,25 @@ function keyOfFile(path: string): KeyMaterial {
     folder: 'set key.file to the path of the key file',
   });
   if (bytes.length === KEY_BYTES && (!isTyped(bytes) || isPassphrase(bytes)))
-    return { form: 'plain', key: usable(Uint8Array.from(bytes), where) };
-  const text = secretText(bytes);
-  if (text.startsWith(KEY_TEXT_START)) return { form: 'file', file: requireKeyFile(text, where) };
-  const key = parseKeyText(text);
-  if (key !== null) return { form: 'plain', key: usable(key, where) };
+    return usable(Uint8Array.from(bytes), where);
   const fault =
     bytes.length === 0
       ? 'the file is empty'
       : `not a valid key (${bytes.length} bytes, expected 64 hex digits)`;
-  throw (
-    strayCharacter(text, where) ??
-    configError(
-      where,
-      fault,
-      'copy the file from another member again, or for a new swarm ' +
-        `delete it and run: roost keygen ${quoted(where)}`,
-    )
-  );
+  const fix = `copy the file from another member again, or for a new swarm delete it and run: roost keygen ${quoted(where)}`;
+  return keyInText(secretText(bytes), where, fault, fix);
+}
+
+/** `fault` and `fix` make up the error if the text contains no key at all. */
+function keyInText(text: string, where: string, fault: string, fix: string): KeyMaterial {
+  if (text.startsWith(KEY_TEXT_START)) return requireKeyFile(text, where);
+  const encoding = HEX.test(text) ? 'hex' : BASE64.test(text) && 'base64';
+  if (encoding) return usable(Uint8Array.from(Buffer.from(text, encoding)), where);
+  // The key may be complete, but have something else next to it.
+  const key = /(?<![0-9a-f])[0-9a-f]{64}(?![0-9a-f])/i.exec(text);
+  if (key === null) throw configError(where, fault, fix);
+  const what = `unexpected text ${key.index > 0 ? 'before' : 'after'} the 64 hex digits of the key`;
+  throw configError(where, what, 'remove everything except the digits');
 }
 
 /** 32 typed characters, which are used as the key's bytes. 32 hex digits are half a key instead. */
@@ -158,18 +141,6 @@ function withoutWrapping(text: string): string {
   return joined
     .replace(/^(roost-master-1)(?=[\w-]{43}(?:sum=|$))/, '$1 ')
     .replace(/(?:swarm|zone|member|namespace|kek|readmitted|sending|key|sum)=(?!$)/g, ' $&');
-}
-
-/** The error for a key that is complete but has something else next to it. */
-function strayCharacter(text: string, where: string): ConfigError | null {
-  const key = /(?<![0-9a-f])[0-9a-f]{64}(?![0-9a-f])/i.exec(text);
-  if (key === null) return null;
-  const side = key.index > 0 ? 'before' : 'after';
-  return configError(
-    where,
-    `unexpected text ${side} the 64 hex digits of the key`,
-    'remove everything except the digits',
-  );
 }
 
 /**
@@ -206,22 +177,11 @@ export function readSecret(
   );
 }
 
-function parseKeyText(text: string): Uint8Array | null {
-  if (HEX.test(text)) return Uint8Array.from(Buffer.from(text, 'hex'));
-  if (BASE64.test(text)) return Uint8Array.from(Buffer.from(text, 'base64'));
-  return null;
-}
-
 /** A disk that lost its content reads as zeros. */
 function usable(key: Uint8Array, where: string): Uint8Array {
-  if (key.every((byte) => byte === key[0])) {
-    throw configError(
-      where,
-      'invalid key: all of its bytes are the same',
-      'generate a key with roost keygen',
-    );
-  }
-  return key;
+  if (key.some((byte) => byte !== key[0])) return key;
+  const what = 'invalid key: all of its bytes are the same';
+  throw configError(where, what, 'generate a key with roost keygen');
 }
 
 /** A new key in the plain form: 64 hex digits and a line break. */
@@ -288,11 +248,7 @@ function exposedIn(folder: string): string[] {
 }
 
 /** The part of the configuration that determines the keys. */
-export interface KeyScope extends Pick<SwarmConfig, 'hostedPads'> {
-  readonly key: KeyConfig;
-  readonly swarm: string;
-  readonly zone: string;
-}
+export type KeyScope = Pick<SwarmConfig, 'key' | 'swarm' | 'zone' | 'hostedPads'>;
 
 /** Loads the key file of `id`, in either form. Throws a ConfigError for another swarm or zone. */
 export function loadKeyFile(
@@ -300,19 +256,14 @@ export function loadKeyFile(
   id: string = ADMINISTRATOR_ID,
   env: NodeJS.ProcessEnv = process.env,
 ): KeyFile {
-  const material = loadKeyMaterial(config, env, id);
+  const { material, where } = loadKeyMaterial(config, env, id);
   const { swarm, zone } = config;
-  if (material.form === 'plain') {
-    const ring = ringOfOne(namespaceOf(nodeCrypto, material.key, swarm, zone), material.key);
+  if (material instanceof Uint8Array) {
+    const ring = ringOfOne(namespaceOf(nodeCrypto, material, swarm, zone), material);
     return { swarm, zone, member: null, kek: null, ring, readmitted: new Map() };
   }
-  const { file } = material;
-  const where =
-    'env' in config.key
-      ? `environment variable ${config.key.env}`
-      : shownPath(ownKeyPath(config, config.key.file, id));
-  checkScope(file, config, where);
-  return file;
+  checkScope(material, config, where);
+  return material;
 }
 
 /** Throws ConfigError when a key file is for another swarm or zone. */

@@ -50,7 +50,11 @@ function parse(text: string, allowsUnknownTags: boolean): Yaml | Cause[] {
   // Report only the first error, since the others usually follow from it.
   const [syntax] = [...document.errors, ...(allowsUnknownTags ? [] : document.warnings)];
   if (syntax !== undefined) {
-    const [what, fix] = syntaxOf(syntax.code, syntax.message);
+    const fix = SYNTAX_FIXES[syntax.code] ?? 'put values that contain special characters in quotes';
+    const what =
+      syntax.code === 'MULTIPLE_DOCS'
+        ? 'a second YAML document starts here'
+        : `invalid YAML: ${firstLine(syntax.message)}`;
     const [offset] = syntax.pos;
     const cause = suspect ?? knownSyntaxCause(text) ?? hiddenBracket(text, offset);
     return [cause ?? { offset, what, fix }];
@@ -67,23 +71,15 @@ function parse(text: string, allowsUnknownTags: boolean): Yaml | Cause[] {
   }
 }
 
-/** Messages by the parser's error code. Null keeps the parser's own description. */
-const SYNTAX: Readonly<Record<string, readonly [what: string | null, fix: string]>> = {
-  MULTIPLE_DOCS: ['a second YAML document starts here', 'remove the --- separator'],
-  TAB_AS_INDENT: [null, 'indent with spaces'],
-  BAD_INDENT: [null, 'indent all entries of a mapping or list by the same amount'],
-  MULTILINE_IMPLICIT_KEY: [null, 'check for a missing colon, quote or bracket near this line'],
-  MISSING_CHAR: [null, 'check for a missing colon, quote, bracket or comma near this line'],
-  TAG_RESOLVE_FAILED: [null, 'remove the tag that starts with !'],
+/** By the parser's error code. */
+const SYNTAX_FIXES: Readonly<Record<string, string>> = {
+  MULTIPLE_DOCS: 'remove the --- separator',
+  TAB_AS_INDENT: 'indent with spaces',
+  BAD_INDENT: 'indent all entries of a mapping or list by the same amount',
+  MULTILINE_IMPLICIT_KEY: 'check for a missing colon, quote or bracket near this line',
+  MISSING_CHAR: 'check for a missing colon, quote, bracket or comma near this line',
+  TAG_RESOLVE_FAILED: 'remove the tag that starts with !',
 };
-
-function syntaxOf(code: string, message: string): readonly [what: string, fix: string] {
-  const [what, fix] = SYNTAX[code] ?? [
-    null,
-    'put values that contain special characters in quotes',
-  ];
-  return [what ?? `invalid YAML: ${firstLine(message)}`, fix];
-}
 
 function firstLine(message: string): string {
   return message.split('\n')[0]!.replace(/[:.]$/, '');
