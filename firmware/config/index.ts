@@ -4,7 +4,7 @@
  */
 
 export { shownPath } from '../platform/command-line.ts';
-export { udpAddressesOf } from '../radio/udp/file-rules.ts';
+export { udpAddressesOf } from '../radio/udp/validation.ts';
 export { boardOf, membersOnBoard, PADS_VARIABLE, padsHostedBy } from '../settings/board-of.ts';
 export { configError, problemText } from '../settings/config-error.ts';
 export { type BoardRole, isShippedBoard, shippedBoardFile } from '../settings/default-boards.ts';

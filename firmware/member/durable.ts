@@ -6,7 +6,6 @@
  * a later version is not damaged, and the member refuses to start.
  */
 
-import { join } from 'node:path';
 import { type Durable, freshDurable } from '../../src/protocol/index.ts';
 import { decodeDurable } from '../../src/runtime/durable-file.ts';
 import type { Random } from '../../src/runtime/ports.ts';
@@ -21,17 +20,12 @@ interface StartState {
 }
 
 /** Throws a StoreError if the file cannot be read or is from a later version. */
-export function loadDurable(
-  store: FileStore,
-  folder: string,
-  id: string,
-  random: Random,
-): StartState {
+export function loadDurable(store: FileStore, id: string, random: Random): StartState {
+  const { path } = store;
   const bytes = store.load();
-  const fresh = freshDurable(diskNumber(random));
+  const fresh = freshDurable(random.uint32() || 1);
   if (bytes === null) return { durable: fresh, warning: null };
   const loaded = decodeDurable(nodeCrypto, bytes);
-  const path = join(folder, `${id}.state`);
   if (loaded.state === 'intact') {
     if (loaded.durable.boot < MAX_BOOT) return { durable: loaded.durable, warning: null };
     throw new StoreError(
@@ -52,8 +46,3 @@ export function loadDurable(
 
 /** Frames carry the boot number in 16 bits. */
 const MAX_BOOT = 0xffff;
-
-/** 32 random bits, not 0. */
-function diskNumber(random: Random): number {
-  return random.uint32() || 1;
-}

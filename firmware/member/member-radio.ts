@@ -1,7 +1,6 @@
 /** A member's access to its peers: the radio's links, the codec, and the keys and slots that frames need. */
 
-import type { Alarm } from '../../src/protocol/index.ts';
-import { type MemberIndex, memberId } from '../../src/protocol/index.ts';
+import { type Alarm, type MemberIndex, memberId } from '../../src/protocol/index.ts';
 import { withCode } from '../../src/roles/index.ts';
 import type { LinkStatus } from '../../src/runtime/member-state.ts';
 import type { RadioListener } from '../../src/runtime/ports.ts';
@@ -18,11 +17,10 @@ import { clockTimer } from '../platform/timer.ts';
 import { localMembers, type OpenedRadio, type RadioOpener } from '../radio/transport.ts';
 import { memoryFolder, sharedId } from '../settings/shared-id.ts';
 import { type MemberKeys, openMemberKeys } from './member-keys.ts';
-import { OutdatedPeers } from './outdated-peers.ts';
 import type { MemberResources, ResourceOptions } from './resources.ts';
 import { type MemberSlots, openMemberSlots } from './slots/member-slots.ts';
 import { loadStartKeys } from './start-keys.ts';
-import { WireVersions } from './wire-versions.ts';
+import { OutdatedPeers, WireVersions } from './wire-versions.ts';
 
 /** The member that uses the radio. */
 interface RadioUser extends RadioListener {
@@ -172,12 +170,9 @@ export class MemberRadio {
   }
 
   private openSlots(): MemberSlots | null {
-    const { config, self, log, resources } = this.options;
-    const { clock, timers, random, disk } = resources.platform;
+    const { clock, timers, random, disk } = this.options.resources.platform;
     return openMemberSlots({
-      config,
-      self,
-      log,
+      ...this.options,
       clock,
       random,
       codec: this.codec,

@@ -34,6 +34,8 @@ const RECOVERIES: Readonly<Record<string, string>> = {
   'token-stuck': 'the turn could not be passed on',
 };
 
+type Line = readonly [level: keyof Log, text: string];
+
 interface LoggedCharge {
   readonly fromMs: number;
   before: number | null;
@@ -65,7 +67,7 @@ export class EventLog {
     if (event === 'enter' && !isCorridor)
       this.turn = { fromMs: mono, before: this.parkedAt, after: null };
     if (event === 'exit' && !isCorridor && this.turn) this.endTurn(this.turn, record);
-    else reportEvent(this.log, record, `${isCorridor ? 'corridor' : 'pad'} ${pad}`);
+    else this.write(lineOf(record, `${isCorridor ? 'corridor' : 'pad'} ${pad}`));
   }
 
   /** Logs a notable reason to stop working, unless that would repeat the last one. */
@@ -74,6 +76,10 @@ export class EventLog {
     if (note === null || note === this.restNote) return;
     this.restNote = note;
     this.log.info(notesText([note]));
+  }
+
+  private write(line: Line | null): void {
+    if (line) this.log[line[0]](line[1]);
   }
 
   private trackWait(record: TraceRecord): void {
@@ -104,73 +110,66 @@ export class EventLog {
     const [pad, reason] = [String(record.pad), String(record.reason)];
     const lengthMs = record.mono - fromMs;
     // A robot that never docked has gained nothing.
-    logExit(
-      this.log,
-      chargeText({ pad, before: before ?? after, after, lengthMs, reason, notes: this.notes }),
-      reason,
-    );
+    const charge = { pad, before: before ?? after, after, lengthMs, reason, notes: this.notes };
+    this.write(exitLine(chargeText(charge), reason));
   }
 }
 
-function reportEvent(log: Log, record: TraceRecord, at: string): void {
-  const { event, pad } = record;
+/** Null for an event that is not logged. */
+function lineOf(record: TraceRecord, at: string): Line | null {
+  const { event, pad, robot } = record;
   const reason = String(record.reason);
   switch (event) {
     case 'leader':
-      log.info(`${record.leader} is the leader`);
-      break;
+      return ['info', `${record.leader} is the leader`];
     case 'mint':
-      if (RECOVERIES[reason]) log.warn(`restarted the queue for ${at}: ${RECOVERIES[reason]}`);
-      else log.debug(`new token for ${at}: ${reason}`);
-      break;
-    case 'waiting':
-      logWait(log, record);
-      break;
+      if (RECOVERIES[reason])
+        return ['warn', `restarted the queue for ${at}: ${RECOVERIES[reason]}`];
+      return ['debug', `new token for ${at}: ${reason}`];
+    case 'waiting': {
+      const wait = readWait(record);
+      return wait && [waitText(wait).needsAction ? 'warn' : 'info', waitSentence(wait)];
+    }
     case 'enter':
-      log.info(`admitted to ${at}`);
-      break;
+      return ['info', `admitted to ${at}`];
     case 'exit':
-      logExit(log, `left ${at}${reason === 'done' ? '' : ` because ${exitText(reason)}`}`, reason);
-      break;
-    case 'admit':
-      log.info(`admitted ${record.robot} to ${at}`);
-      break;
-    case 'readmit':
-      log.info(`${record.robot} keeps the turn on ${at} that it had before the restart`);
-      break;
-    case 'charge':
-      log[record.status === 'missed' ? 'warn' : 'info'](
-        `request to charge: ${requestText(record)}`,
+      return exitLine(
+        `left ${at}${reason === 'done' ? '' : ` because ${exitText(reason)}`}`,
+        reason,
       );
-      break;
-    case 'wake':
-      if (record.seconds === 0) log.info(`stopped waking the robot on pad ${pad}`);
-      else
-        log.warn(
-          `waking a robot with an empty battery: pad ${pad} is powered for up to ${record.seconds} s`,
-        );
-      break;
+    case 'admit':
+      return ['info', `admitted ${robot} to ${at}`];
+    case 'readmit':
+      return ['info', `${robot} keeps the turn on ${at} that it had before the restart`];
+    case 'charge': {
+      const level = record.status === 'missed' ? 'warn' : 'info';
+      return [level, `request to charge: ${requestText(record)}`];
+    }
+    case 'wake': {
+      if (record.seconds === 0) return ['info', `stopped waking the robot on pad ${pad}`];
+      const power = `pad ${pad} is powered for up to ${record.seconds} s`;
+      return ['warn', `waking a robot with an empty battery: ${power}`];
+    }
     case 'release':
-      log.info(`the turn of ${record.robot} on ${at} ended because ${RELEASES[reason] ?? reason}`);
-      break;
+      return ['info', `the turn of ${robot} on ${at} ended because ${RELEASES[reason] ?? reason}`];
     case 'refuse':
-      log.debug(`refused ${record.robot}: ${at}: ${reason}`);
-      break;
+      return ['debug', `refused ${robot}: ${at}: ${reason}`];
     case 'service':
-      log.warn(`pad ${pad} is ${SERVICES[String(record.service)] ?? record.service}`);
-      break;
+      return ['warn', `pad ${pad} is ${SERVICES[String(record.service)] ?? record.service}`];
     case 'suspect':
-      log.warn(`${record.member} is not responding`);
-      break;
+      return ['warn', `${record.member} is not responding`];
     case 'alarm':
-      log.error(`alarm: ${reason} [${record.code}]`);
-      break;
+      return ['error', `alarm: ${reason} [${record.code}]`];
     case 'body':
-      log.debug(`${record.phase}, battery ${record.battery} %`);
-      break;
+      return ['debug', `${record.phase}, battery ${record.battery} %`];
     default:
-      break;
+      return null;
   }
+}
+
+function exitLine(text: string, reason: string): Line {
+  const level = PLANNED_EXITS.has(reason) ? 'info' : 'warn';
+  return [level, reason === 'done' ? text : `${text} [${reason}]`];
 }
 
 /** Logs each failed assertion once, because the member continues and may repeat it at every step. */
@@ -183,15 +182,4 @@ export function assertionLogger(log: Log): (assumption: string) => void {
       `internal error: Roost assumed that ${assumption}. The member continues; please report this as a bug [assertion-failed]`,
     );
   };
-}
-
-function logWait(log: Log, record: TraceRecord): void {
-  const wait = readWait(record);
-  if (wait) log[waitText(wait).needsAction ? 'warn' : 'info'](waitSentence(wait));
-}
-
-function logExit(log: Log, text: string, reason: string): void {
-  log[PLANNED_EXITS.has(reason) ? 'info' : 'warn'](
-    reason === 'done' ? text : `${text} [${reason}]`,
-  );
 }

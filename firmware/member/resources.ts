@@ -29,10 +29,9 @@ import type { SwarmConfig } from '../settings/swarm-config.ts';
 import { openFileStore } from '../store/file-store.ts';
 import { OutputBuffer } from '../telemetry/output/buffer.ts';
 import { PositionFilter } from '../telemetry/position-filter.ts';
-import { type BatteryMemory, openBatteryMemory } from './battery-memory.ts';
 import { watchDeployment } from './deployment.ts';
 import { loadDurable } from './durable.ts';
-import { openLinkMemory } from './link-memory.ts';
+import { type BatteryMemory, openBatteryMemory, openLinkMemory } from './learned.ts';
 import type { MemberGroup } from './member-group.ts';
 import { MemberSettings, type Settings } from './member-settings.ts';
 import { type Platform, systemPlatform } from './platform.ts';
@@ -141,11 +140,9 @@ export async function openResources(options: ResourceOptions): Promise<MemberRes
     settings.onChange(() => service.setSettings(settings.source));
 
     const folder = memoryFolder(config, self);
+    const where = { folder, id, files: disk, timers };
     const store = openFileStore({
-      folder,
-      id,
-      files: disk,
-      timers,
+      ...where,
       isIntact: (bytes) => isIntactState(nodeCrypto, bytes),
       onError: (message) => {
         watch.setError('state', message);
@@ -164,7 +161,7 @@ export async function openResources(options: ResourceOptions): Promise<MemberRes
       () => watch.close(),
       () => store.close(),
     );
-    const { durable: loaded, warning } = loadDurable(store, folder, id, random);
+    const { durable: loaded, warning } = loadDurable(store, id, random);
     if (warning) log.error(warning);
     const { durable, contradiction } = withNumbering(config, id, loaded, disk);
     if (contradiction) log.error(contradiction);
@@ -180,13 +177,11 @@ export async function openResources(options: ResourceOptions): Promise<MemberRes
     closers.push(() => memory?.store.close());
 
     const isVirtual = config.boards.get(id)?.kind === 'virtual';
-    const battery = robot
-      ? openBatteryMemory({ folder, id, files: disk, timers }, log, { isVirtual })
-      : null;
+    const battery = robot ? openBatteryMemory(where, log, { isVirtual }) : null;
     closers.push(() => battery?.close());
 
     const learnsLinks = config.hub !== undefined && config.links.length > 1;
-    const links = learnsLinks ? openLinkMemory({ folder, id, files: disk, timers }, log) : null;
+    const links = learnsLinks ? openLinkMemory(where, log) : null;
     closers.push(() => links?.close());
 
     const hasLanes = config.places.some(([, , lane]) => lane);

@@ -11,7 +11,7 @@ import { type KeyScope, keptKeysName, keyPath, loadKeyFile } from '../settings/k
 import { isOfLaterVersion, type KeyFile, parseKeyFile } from '../settings/key-text.ts';
 import type { KeyConfig } from '../settings/swarm-config.ts';
 import { type Disk, systemDisk } from '../store/disk.ts';
-import { describeFileError, laterVersionError, StoreError } from '../store/store-error.ts';
+import { fileError, laterVersionError } from '../store/store-error.ts';
 import { readFlashed } from '../update/flashed.ts';
 
 export interface StartKeys {
@@ -73,7 +73,7 @@ function readKept(disk: Disk, path: string): { ring: KeyRing | null; warning: st
   try {
     text = disk.read(path).toString('latin1');
   } catch (error) {
-    throw new StoreError(describeFileError('load', path, error), { cause: error });
+    throw fileError('load', path, error);
   }
   const file = parseKeyFile(text);
   if (typeof file !== 'string') return { ring: file.ring, warning: null };

@@ -1,13 +1,7 @@
-/**
- * Raises an alarm about frames of another wire version. They are dropped unread, so their sender
- * and this member cannot hear each other. That happens during a rolling update to a release with
- * another wire version, and when a member was missed.
- *
- * Such a frame cannot be authenticated. Only its version and namespace are readable, because they
- * are at the same offset in every version (docs/inside/wire.md). Noise can look the same, so one
- * frame is not enough, and the alarm names no member.
- */
-import { HEADER_BYTES, TAG_BYTES, WIRE_VERSION } from '../../src/wire/frame.ts';
+/** Notices peers that run an incompatible release. */
+
+import { type Durable, isMarkedNonce, type MemberIndex } from '../../src/protocol/index.ts';
+import { type Frame, HEADER_BYTES, TAG_BYTES, WIRE_VERSION } from '../../src/wire/frame.ts';
 
 interface WireVersionsOptions {
   /** The two bytes after version and key id in every frame of this swarm and zone. */
@@ -32,6 +26,15 @@ interface Heard {
   reportedMs: number | null;
 }
 
+/**
+ * Raises an alarm about frames of another wire version. They are dropped unread, so their sender
+ * and this member cannot hear each other. That happens during a rolling update to a release with
+ * another wire version, and when a member was missed.
+ *
+ * Such a frame cannot be authenticated. Only its version and namespace are readable, because they
+ * are at the same offset in every version (docs/inside/wire.md). Noise can look the same, so one
+ * frame is not enough, and the alarm names no member.
+ */
 export class WireVersions {
   private readonly options: WireVersionsOptions;
   private readonly own: number;
@@ -87,4 +90,49 @@ export class WireVersions {
 
 function versionOf(bytes: Uint8Array): number {
   return (bytes[0] ?? 0) >> 6;
+}
+
+/**
+ * Ignores peers that are too old to be safe, as a partition would, and names them in an alarm. Such a
+ * peer keeps no record of a robot on its way to the pad, so it could admit another one.
+ */
+export class OutdatedPeers {
+  /** When each was last heard. */
+  private readonly heardAtMs = new Map<MemberIndex, number>();
+  /** By member: the highest boot with a marked HELLO. An earlier HELLO is a replay. */
+  private readonly markedBoots = new Map<MemberIndex, number>();
+  private readonly clock: { nowMs(): number };
+
+  /** A peer that kept running while this member restarted sends no further HELLO. */
+  constructor({ peers }: Pick<Durable, 'peers'>, clock: { nowMs(): number }) {
+    this.clock = clock;
+    for (const [member, { hello }] of Object.entries(peers))
+      if (hello) this.noteHello(Number(member), hello.boot, hello.nonce);
+  }
+
+  ignores({ source, boot, message }: Frame): boolean {
+    const isUnmarked = message.kind === 'hello' && !this.noteHello(source, boot, message.nonce);
+    if (!this.heardAtMs.has(source)) return isUnmarked;
+    this.heardAtMs.set(source, this.clock.nowMs());
+    return true;
+  }
+
+  /** Those that were heard recently. */
+  get running(): MemberIndex[] {
+    const nowMs = this.clock.nowMs();
+    return [...this.heardAtMs].flatMap(([member, atMs]) =>
+      nowMs - atMs < FORGET_MS ? member : [],
+    );
+  }
+
+  /** Returns whether the HELLO has the mark. */
+  private noteHello(member: MemberIndex, boot: number, nonce: number): boolean {
+    const markedBoot = this.markedBoots.get(member) ?? 0;
+    const isMarked = isMarkedNonce(boot, nonce);
+    if (isMarked) {
+      this.markedBoots.set(member, Math.max(boot, markedBoot));
+      this.heardAtMs.delete(member);
+    } else if (boot > markedBoot) this.heardAtMs.set(member, Number.NEGATIVE_INFINITY);
+    return isMarked;
+  }
 }

@@ -16,7 +16,6 @@ import {
 } from '../settings/broker-url.ts';
 import { readAuthority } from './authority.ts';
 import { describeBrokerError, isBrokerBusy, isCloseByPeer } from './broker-errors.ts';
-import { deliverDirectly } from './direct-delivery.ts';
 import { DropDetector } from './drop-detector.ts';
 import {
   type ClientConnection,
@@ -25,8 +24,9 @@ import {
   type OpenClient,
 } from './open-client.ts';
 import { Outbox } from './outbox.ts';
+import { deliverDirectly } from './packets.ts';
 import type { ClientWill, ProbeTarget } from './probe.ts';
-import { dotHint, Refusals } from './refusals.ts';
+import { dotHint, type OutgoingMessage, Refusals } from './refusals.ts';
 import { Subscriber } from './subscriber.ts';
 import { MAX_ROUND_TRIP_MS } from './tcp.ts';
 
@@ -242,6 +242,7 @@ class ReconnectingLink implements BrokerLink {
     const opened = open(clientOptions, { ...target.credentials, ca });
     const { client } = opened;
     const drops = this.newDropDetector();
+    const onNew = (sent: OutgoingMessage) => drops?.sent(sent);
     const mine: Connection = {
       ...opened,
       will,
@@ -249,13 +250,7 @@ class ReconnectingLink implements BrokerLink {
       isAccepted: false,
       upSinceMs: null,
       over: false,
-      outbox: new Outbox({
-        client,
-        refusals,
-        backlogBytes,
-        joinsWrites,
-        onNew: (sent) => drops?.sent(sent),
-      }),
+      outbox: new Outbox({ client, refusals, backlogBytes, joinsWrites, onNew }),
       subscriber: new Subscriber(client, refusals, options.retainedTopics ?? []),
     };
     this.connection = mine;

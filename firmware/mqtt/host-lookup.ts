@@ -5,26 +5,17 @@
  * therefore share one lookup per name, and use the previous answer while a lookup is slow.
  */
 
-import dns, { type LookupAddress, type LookupOptions } from 'node:dns';
+import dns from 'node:dns';
 import { isIP, type LookupFunction } from 'node:net';
 import { lookUpMdns } from '../platform/mdns.ts';
 
 type Answer = Parameters<Parameters<LookupFunction>[2]>;
-type Resolver = (
-  name: string,
-  options: LookupOptions,
-  done: (
-    error: NodeJS.ErrnoException | null,
-    address: string | LookupAddress[],
-    family?: number,
-  ) => void,
-) => void;
 
 /** Well below the shortest connect timeout. */
 const SLOW_LOOKUP_MS = 500;
 
 /** Reads `dns.lookup` at each call, as Node's own sockets do, so that a program can replace it. */
-const systemLookup: Resolver = (name, options, done) => {
+const systemLookup: LookupFunction = (name, options, done) => {
   const answer = (address: string | null): void => {
     if (address === null) dns.lookup(name, options, done);
     else if (options.all) done(null, [{ address, family: isIP(address) }]);
@@ -43,7 +34,7 @@ interface SharedLookup extends LookupFunction {
 /** Shared by all connections of the process. */
 export const lookup = sharedLookup();
 
-export function sharedLookup(resolver: Resolver = systemLookup): SharedLookup {
+export function sharedLookup(resolver: LookupFunction = systemLookup): SharedLookup {
   const waiting = new Map<string, Set<(...answer: Answer) => void>>();
   const known = new Map<string, Answer>();
 
@@ -56,7 +47,7 @@ export function sharedLookup(resolver: Resolver = systemLookup): SharedLookup {
     const options = name === 'localhost' ? { ...given, hints: 0 } : given;
     const key = `${name} ${JSON.stringify(options)}`;
     const isRunning = waiting.has(key);
-    const callers = waiting.get(key) ?? new Set();
+    const callers = waiting.getOrInsert(key, new Set());
     const previous = known.get(key);
     const answer = (...result: Answer) => {
       callers.delete(answer);
@@ -64,7 +55,7 @@ export function sharedLookup(resolver: Resolver = systemLookup): SharedLookup {
       done(...result);
     };
     const timer = previous && setTimeout(() => answer(...previous), SLOW_LOOKUP_MS).unref();
-    waiting.set(key, callers.add(answer));
+    callers.add(answer);
     if (isRunning) return;
     resolver(name, options, (...result) => {
       const [error] = result;

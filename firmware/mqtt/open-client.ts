@@ -12,10 +12,24 @@ import { isIP, type Socket } from 'node:net';
 import { Duplex } from 'node:stream';
 import type { TLSSocket } from 'node:tls';
 import type { IClientOptions, MqttClient } from 'mqtt';
+import clientModule from 'mqtt/lib/client';
+import { writeToStream } from 'mqtt-packet';
 import { bracketed } from '../../src/common/format.ts';
 import type { BrokerAddress, BrokerCredentials } from '../settings/broker-url.ts';
-import { Client } from './client-class.ts';
 import { connectTcp, MAX_HANDSHAKE_MS, watchProgress } from './tcp.ts';
+
+type ClientClass = new (...of: ConstructorParameters<typeof MqttClient>) => MqttClient;
+
+// Otherwise the first packet allocates and keeps 65,536 Buffers: 7 MB.
+writeToStream.cacheNumbers = false;
+
+/**
+ * The class is imported directly, because the package's entry point also loads HTTP, WebSockets and
+ * SOCKS, which cost a member on a small board 5 MB and a third of its start-up time. Node.js and
+ * bundlers resolve a CommonJS default export differently from the test runner.
+ */
+export const Client: ClientClass =
+  typeof clientModule === 'function' ? clientModule : clientModule.default;
 
 export interface ClientConnection {
   readonly client: MqttClient;
@@ -39,12 +53,12 @@ export interface ClientOptions extends IClientOptions {
 /** Options that concern reconnecting are overridden. */
 export type OpenClient = (options: ClientOptions, access: ClientAccess) => ClientConnection;
 
-/** Creates the client for one URL scheme, on sockets from `openSocket`. */
+/** Creates the client for one URL scheme, on this socket. */
 type ClientFactory = (
   at: BrokerAddress,
   options: IClientOptions,
   ca: Buffer | null,
-  openSocket: () => Socket,
+  socket: Socket,
 ) => MqttClient;
 
 /** Returns a promise only if code has to be loaded for the address's scheme. */
@@ -59,7 +73,7 @@ function openerBy(createClient: ClientFactory, at: BrokerAddress): OpenClient {
   return ({ connectTimeout, onProgress, ...options }, access) => {
     const socket = connectTcp(at);
     const all = { ...options, connectTimeout: Math.max(connectTimeout, MAX_HANDSHAKE_MS) };
-    const client = createClient(at, withAccess(all, at, access), access.ca, () => socket);
+    const client = createClient(at, withAccess(all, at, access), access.ca, socket);
     const timer = setTimeout(() => {
       client.emit('error', new Error('connack timeout'));
       socket.destroy();
@@ -115,17 +129,17 @@ function withAccess(
   return all;
 }
 
-const overTcp: ClientFactory = (_at, options, _ca, openSocket) => new Client(openSocket, options);
+const overTcp: ClientFactory = (_at, options, _ca, socket) => new Client(() => socket, options);
 
 async function overTls(): Promise<ClientFactory> {
   const openTls = await tlsOpener();
-  return (at, options, ca, openSocket) => new Client(() => openTls(at, ca, openSocket()), options);
+  return (at, options, ca, socket) => new Client(() => openTls(at, ca, socket), options);
 }
 
 async function overWebSocket(protocol: 'ws' | 'wss'): Promise<ClientFactory> {
   const { connect } = await import('mqtt');
   const openTls = protocol === 'wss' ? await tlsOpener() : null;
-  return (at, options, ca, openSocket) =>
+  return (at, options, ca, socket) =>
     connect({
       ...options,
       protocol,
@@ -134,7 +148,7 @@ async function overWebSocket(protocol: 'ws' | 'wss'): Promise<ClientFactory> {
       path: at.path,
       wsOptions: {
         perMessageDeflate: false,
-        createConnection: openTls === null ? openSocket : () => openTls(at, ca, openSocket()),
+        createConnection: () => openTls?.(at, ca, socket) ?? socket,
       },
     });
 }

@@ -2,6 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { connect, type LookupFunction, type Socket } from 'node:net';
+import type { BrokerAddress } from '../settings/broker-url.ts';
 import { lookup } from './host-lookup.ts';
 
 /** Two seconds, with a margin. */
@@ -27,13 +28,7 @@ const lookUpInOrder: LookupFunction = (host, options, done) =>
     done(error, Array.isArray(found) ? found.toSorted((a, b) => rank(a) - rank(b)) : found, family);
   });
 
-export function connectTcp({
-  host,
-  port,
-}: {
-  readonly host: string;
-  readonly port: number;
-}): Socket {
+export function connectTcp({ host, port }: Pick<BrokerAddress, 'host' | 'port'>): Socket {
   const socket = connect({
     ...TCP_OPTIONS,
     host: hostToDial(host, port),

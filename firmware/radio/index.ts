@@ -1,19 +1,21 @@
 /** Entry point for opening and describing the transports that carry frames. */
 
 export { longestSilenceMs } from '../settings/defaults.ts';
-export { bindProblem, memberAddresses, portText, unicastTransport } from './member-addresses.ts';
 export { openRadio } from './open-radio.ts';
-export { capacityText } from './radio-capacity.ts';
-export { radioCapacity, radioWarnings, sharedProfile } from './radio-fit.ts';
+export { capacityText, radioCapacity, radioWarnings, sharedProfile } from './radio-fit.ts';
 export type { SerialConfig } from './serial/modules.ts';
 export { portConflictOf } from './serial/silence-watch.ts';
 export type { Transport } from './transport.ts';
 export {
+  bindProblem,
   linksIn,
+  memberAddresses,
+  portText,
   radioBrokerUrl,
   radioBrokerUrls,
   radioDevice,
   transportOf,
+  unicastTransport,
   type WrittenLink,
 } from './transports.ts';
 export {

@@ -20,7 +20,8 @@ import type { Timeline } from '../../src/radio/timeline.ts';
 import type { TimingProfile } from '../../src/radio/timing.ts';
 import type { LinkStatus } from '../../src/runtime/member-state.ts';
 import type { Radio, RadioListener, Random } from '../../src/runtime/ports.ts';
-import type { FrameHeader } from '../../src/wire/frame.ts';
+import type { DropReason, Frame, FrameHeader } from '../../src/wire/frame.ts';
+import type { ServiceFrame } from '../../src/wire/service-frames.ts';
 import type { OpenLink } from '../mqtt/broker-link.ts';
 import type { BrokerCredentials } from '../settings/broker-url.ts';
 import type { Finding } from '../settings/finding.ts';
@@ -31,7 +32,8 @@ import type { LinkMemory, LinkWatch } from './link-watch.ts';
 import type { SerialRadio } from './serial/open.ts';
 import type { OpenPort } from './serial/port.ts';
 import type { UdpAddress } from './udp/address.ts';
-import type { MemberFrames, UdpPlatform } from './udp/platform.ts';
+import type { LookUpHosts } from './udp/lookup.ts';
+import type { UdpSocketOptions, UdpSockets } from './udp/sockets.ts';
 
 /** In an address of a link, this stands for the host of each member's `ssh`. */
 export const SSH_HOST = /^%host(?=:|$)/;
@@ -78,11 +80,9 @@ export interface Transport<Config = LinkConfigs[keyof LinkConfigs]> {
   load(radio: Config): Promise<RadioOpener>;
 }
 
-export type MemberAddress = UdpAddress;
-
 /** What `flash`, `up` and `member add` need. The file has one address with `%id`, or one by ID. */
 interface Unicast<Config> {
-  addressOf(link: Config, id: string): MemberAddress | null;
+  addressOf(link: Config, id: string): UdpAddress | null;
   /** Opens the port as a member does, and closes it. Resolves with the error code, or null. */
   bindError(loopback: string | null, port: number): Promise<string | null>;
 }
@@ -135,6 +135,23 @@ export interface RadioPlatform {
   readonly openPort: OpenPort;
   /** The network of a UDP link. Defaults to the system's. */
   readonly udp?: UdpPlatform;
+}
+
+/** A member's keys and replay guard, with which a UDP link verifies where its peers are. */
+export interface MemberFrames {
+  /** Authenticates a frame, without side effects. */
+  open(bytes: Uint8Array): Frame | DropReason;
+  /** The peer's newest frame on any link. Null until the peer has proved that it is alive. */
+  newest(peer: MemberIndex): { readonly boot: number; readonly sequence: number } | null;
+  /** Null while the member may not send. */
+  seal(frame: ServiceFrame): Uint8Array | null;
+}
+
+/** Tests supply another network, to run members in virtual time. */
+export interface UdpPlatform {
+  readonly hostname: string;
+  readonly lookUp: LookUpHosts;
+  openSockets(options: UdpSocketOptions): Promise<UdpSockets>;
 }
 
 export interface OpenRadioOptions {

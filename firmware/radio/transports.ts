@@ -1,10 +1,12 @@
 /** The table of transports. A new transport is a record (transport.ts) and a row here. */
 
+import { hasController, listedPads, listedRobots } from '../../src/protocol/index.ts';
 import { type Path, valueAt } from '../settings/path.ts';
-import type { LinkConfig } from '../settings/swarm-config.ts';
+import type { LinkConfig, SwarmConfig } from '../settings/swarm-config.ts';
 import { mqttTransport } from './mqtt-transport.ts';
 import { serialTransport } from './serial-transport.ts';
 import type { RadioDevice, Transport } from './transport.ts';
+import { formatAddress, type UdpAddress } from './udp/address.ts';
 import { udpTransport } from './udp-transport.ts';
 
 /** In the order of the JSON Schema and of error messages. */
@@ -52,4 +54,27 @@ export function radioBrokerUrl(radio: LinkConfig): string | undefined {
 /** Undefined for a transport without a device. */
 export function radioDevice(radio: LinkConfig): RadioDevice | undefined {
   return transportOf(radio).device?.(radio);
+}
+
+export function unicastTransport({ links }: SwarmConfig): Transport | undefined {
+  return links.map(transportOf).find(({ unicast }) => unicast);
+}
+
+/** By ID, for each member that runs a process. Empty if the zone has no such link. */
+export function memberAddresses({ links, roster }: SwarmConfig): Map<string, UdpAddress> {
+  const link = links.find((each) => transportOf(each).unicast);
+  if (link === undefined) return new Map();
+  const { addressOf } = transportOf(link).unicast!;
+  const members = [...listedRobots(roster), ...listedPads(roster).filter(hasController)];
+  return new Map(members.map(({ id }) => [id, addressOf(link, id)!]));
+}
+
+/** `loopback` is null for all addresses of this machine. */
+export function portText({ title }: Transport, loopback: string | null, port: number): string {
+  return `${title} port ${loopback === null ? port : formatAddress({ host: loopback, port })}`;
+}
+
+/** Completes a sentence that begins with `portText`. */
+export function bindProblem(code: string): string {
+  return code === 'EADDRINUSE' ? 'is in use by another program' : `cannot be opened (${code})`;
 }

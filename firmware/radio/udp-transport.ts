@@ -4,8 +4,7 @@ import { described } from '../settings/schema-kit.ts';
 import type { LinkConfigs } from '../settings/swarm-config.ts';
 import type { Transport } from './transport.ts';
 import { udpAddressOf } from './udp/address.ts';
-import { deriveAddresses, keepOwnAddresses } from './udp/file-rules.ts';
-import { udpWarnings, validateUdp } from './udp/validation.ts';
+import { deriveAddresses, keepOwnAddresses, udpWarnings, validateUdp } from './udp/validation.ts';
 
 /** One `host:port` with `%id` in it, or the `host:port` of each member by its id. */
 export type UdpAddresses = string | Readonly<Record<string, string>>;

@@ -72,25 +72,19 @@ export function openHealthFile(path: string, onError: (message: string) => void)
   };
 }
 
+/** In the order of the file. The second list appears only where it has a value. */
+const KEYS = ['pid', 'release', 'role', 'id', 'since', 'radio', 'store', 'body'] as const;
+const OPTIONAL_KEYS = [
+  'losses',
+  'settings',
+  'deployment',
+  'stopped',
+  'lostLinks',
+  'blockedLinks',
+] as const;
+
 function healthText(health: ServiceHealth): string {
-  const { pid, release, role, id, since, radio, store, body, losses, lostLinks, settings } = health;
-  return Object.entries({
-    pid,
-    release,
-    role,
-    id,
-    since,
-    radio,
-    store,
-    body,
-    ...(losses && { losses }),
-    ...(settings && { settings }),
-    ...(health.deployment && { deployment: health.deployment }),
-    ...(health.stopped && { stopped: health.stopped }),
-    // Released guards forward only keys in lower case.
-    ...(lostLinks && { lostlinks: lostLinks }),
-    ...(health.blockedLinks && { blockedlinks: health.blockedLinks }),
-  })
-    .map(([key, value]) => `${key}=${value}\n`)
-    .join('');
+  const keys = [...KEYS, ...OPTIONAL_KEYS.filter((key) => health[key])];
+  // Released guards forward only keys in lower case.
+  return keys.map((key) => `${key.toLowerCase()}=${health[key]}\n`).join('');
 }

@@ -14,11 +14,16 @@ import type { Log } from '../platform/log.ts';
 import { appendEvidence } from './evidence-file.ts';
 import { EvidenceRecorder, SAMPLE_EVERY_MS } from './evidence-recorder.ts';
 import { type HealthFile, openHealthFile, type ServiceHealth } from './health-file.ts';
-import { type Environment, type Notifier, openNotifier } from './notify.ts';
+import {
+  type Environment,
+  feedWatchdog,
+  type Notifier,
+  openNotifier,
+  watchdogMs,
+} from './notify.ts';
 import { type PeerCaller, PeerCheck } from './peer-check.ts';
 import type { ServiceOutputs } from './shared-service.ts';
 import { type ServiceStatus, statusLine } from './status.ts';
-import { feedWatchdog, watchdogMs } from './watchdog.ts';
 
 interface MemberServiceOptions {
   readonly role: 'robot' | 'pad';
@@ -195,10 +200,8 @@ export class MemberService {
     if (!notifier) return;
     notifier.ready();
     this.changed();
-    const timeoutMs = watchdogMs(this.options.env ?? process.env);
-    if (timeoutMs === null) return;
     this.stopFeeding = feedWatchdog({
-      timeoutMs,
+      timeoutMs: watchdogMs(this.options.env ?? process.env),
       stalled: () => this.loop?.stalled() ?? null,
       feed: () => notifier.watchdog(),
       onStall: (reason) =>

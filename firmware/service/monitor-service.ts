@@ -3,8 +3,7 @@
  * the page is served. The watchdog is fed while the hub's loop keeps running.
  */
 
-import { type Environment, openNotifier } from './notify.ts';
-import { feedWatchdog, watchdogMs } from './watchdog.ts';
+import { type Environment, feedWatchdog, openNotifier, watchdogMs } from './notify.ts';
 
 interface MonitorServiceOptions {
   /** Returns the current line for `systemctl status`. */
@@ -39,21 +38,16 @@ export function startMonitorService(options: MonitorServiceOptions): MonitorServ
   notifier.ready();
   show();
   const timer = setInterval(show, STATUS_EVERY_MS).unref();
-  const timeoutMs = watchdogMs(env);
-  const stopFeeding =
-    timeoutMs === null
-      ? null
-      : feedWatchdog({
-          timeoutMs,
-          stalled: () => (idleMs() > LATE_MS ? "the monitor's main loop is stalled" : null),
-          feed: () => notifier.watchdog(),
-          onStall: (reason) =>
-            log.warn(`${reason}; systemd will restart the service unless it recovers`),
-        });
+  const stopFeeding = feedWatchdog({
+    timeoutMs: watchdogMs(env),
+    stalled: () => (idleMs() > LATE_MS ? "the monitor's main loop is stalled" : null),
+    feed: () => notifier.watchdog(),
+    onStall: (reason) => log.warn(`${reason}; systemd will restart the service unless it recovers`),
+  });
   return {
     stopping() {
       clearInterval(timer);
-      stopFeeding?.();
+      stopFeeding();
       notifier.stopping(END_MS);
     },
   };

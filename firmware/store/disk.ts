@@ -12,7 +12,7 @@ import {
 } from 'node:fs';
 import { open, rename, rm, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { describeFileError, StoreError } from './store-error.ts';
+import { fileError } from './store-error.ts';
 
 interface OpenFile {
   writeFile(bytes: Uint8Array): Promise<void>;
@@ -41,9 +41,7 @@ export function prepareFolder(folder: string): void {
       if (path === top || path === dirname(path)) break;
     }
   } catch (error) {
-    throw new StoreError(describeFileError('create the directory', folder, error), {
-      cause: error,
-    });
+    throw fileError('create the directory', folder, error);
   }
 }
 
@@ -100,9 +98,7 @@ export function keepDamaged(path: string): string {
   try {
     renameSync(path, keptPath);
   } catch (error) {
-    throw new StoreError(describeFileError('rename the damaged file', path, error), {
-      cause: error,
-    });
+    throw fileError('rename the damaged file', path, error);
   }
   return keptPath;
 }

@@ -11,7 +11,7 @@ import type { Store } from '../../src/runtime/ports.ts';
 import { systemTimers, type Timers } from '../platform/timer.ts';
 import { type Disk, systemDisk } from './disk.ts';
 import { draftOf, replaceByDraft, replaceFile } from './replace-file.ts';
-import { describeFileError, StoreError } from './store-error.ts';
+import { describeFileError, fileError, StoreError } from './store-error.ts';
 
 const FIRST_RETRY_MS = 1000;
 const LONGEST_RETRY_MS = 10_000;
@@ -178,6 +178,6 @@ function loadFile(disk: Disk, path: string): Uint8Array | null {
     return new Uint8Array(disk.read(path));
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return null;
-    throw new StoreError(describeFileError('load', path, error), { cause: error });
+    throw fileError('load', path, error);
   }
 }

@@ -7,6 +7,9 @@ export class StoreError extends Error {
   override readonly name = 'StoreError';
 }
 
+const DENIED = 'give the user that runs Roost read and write access to the directory';
+const IN_THE_WAY = 'move that file, or set state to a different directory';
+
 const HINTS: Readonly<Record<string, readonly [what: string, fix: string]>> = {
   ENOSPC: ['the disk is full', 'free up some space'],
   EDQUOT: ['the disk quota is exceeded', 'free up some space, or raise the quota'],
@@ -15,23 +18,11 @@ const HINTS: Readonly<Record<string, readonly [what: string, fix: string]>> = {
     'the file system is read-only',
     'remount it read-write, or replace the disk if it has errors',
   ],
-  EACCES: [
-    'permission denied',
-    'give the user that runs Roost read and write access to the directory',
-  ],
-  EPERM: [
-    'permission denied',
-    'give the user that runs Roost read and write access to the directory',
-  ],
+  EACCES: ['permission denied', DENIED],
+  EPERM: ['permission denied', DENIED],
   ENOENT: ['the directory no longer exists', 'create it again, or restart Roost to recreate it'],
-  ENOTDIR: [
-    'part of the path is a file, not a directory',
-    'move that file, or set state to a different directory',
-  ],
-  EEXIST: [
-    'a file with that name already exists',
-    'move that file, or set state to a different directory',
-  ],
+  ENOTDIR: ['part of the path is a file, not a directory', IN_THE_WAY],
+  EEXIST: ['a file with that name already exists', IN_THE_WAY],
   EISDIR: ['it is a directory, not a file', 'move or rename that directory'],
   EMFILE: ['too many files are open', 'raise the limit (ulimit -n)'],
   ENFILE: ['too many files are open on this machine', 'close some programs'],
@@ -43,6 +34,10 @@ export function describeFileError(verb: string, path: string, error: unknown): s
   const known = code === undefined ? undefined : HINTS[code];
   if (known === undefined) return `cannot ${verb} ${path}: ${errorMessage(error)}`;
   return `cannot ${verb} ${path}: ${known[0]} (${code}); ${known[1]}`;
+}
+
+export function fileError(verb: string, path: string, cause: unknown): StoreError {
+  return new StoreError(describeFileError(verb, path, cause), { cause });
 }
 
 /**

@@ -4,7 +4,7 @@
  */
 
 import { type MemberIndex, memberId, withNewDisk } from '../../../src/protocol/index.ts';
-import type { Body } from '../../../src/runtime/ports.ts';
+import type { Body, Clock, Random } from '../../../src/runtime/ports.ts';
 import { SlotDriver } from '../../../src/runtime/slot-driver.ts';
 import { encodeSlotLedger } from '../../../src/runtime/slots-file.ts';
 import { FrameCodec } from '../../../src/wire/frame.ts';
@@ -46,14 +46,7 @@ export async function acquireSlot({
 }: SlotSearchOptions): Promise<SlotSearch> {
   const { roster, timing, swarm, zone } = config;
   const random = systemRandom();
-  const file = openLedgerFile({
-    folder: config.state,
-    id: IDENTICAL_ID,
-    isRobot: true,
-    random,
-    log,
-  });
-  const { ledger, store } = file;
+  const { ledger, store } = openRobotLedger(config, random, log);
   if (ledger.settled) {
     await store.close();
     return { slot: Promise.resolve(ledger.place), isNew: false, stop: () => {} };
@@ -131,11 +124,7 @@ export async function acquireSlot({
 }
 
 /** The slot is not known yet, but all robots have the same board, so any index works. */
-async function openAnyBody(
-  config: SwarmConfig,
-  clock: ReturnType<typeof monotonicClock>,
-  log: Log,
-): Promise<Body> {
+async function openAnyBody(config: SwarmConfig, clock: Clock, log: Log): Promise<Body> {
   let open: Body | null = null;
   const clear = (): void => {
     if (open && open.report().place === 'docked') open.command({ do: 'leave' });
@@ -165,15 +154,13 @@ function fewText({ roster }: SwarmConfig): string {
  * Gives up the slot because another robot uses it with a copy of this disk. The next start acquires
  * a new one.
  */
-export async function giveUpSlot({ state }: SwarmConfig, log: Log): Promise<void> {
+export async function giveUpSlot(config: SwarmConfig, log: Log): Promise<void> {
   const random = systemRandom();
-  const { ledger, store } = openLedgerFile({
-    folder: state,
-    id: IDENTICAL_ID,
-    isRobot: true,
-    random,
-    log,
-  });
+  const { ledger, store } = openRobotLedger(config, random, log);
   const saved = store.save(encodeSlotLedger(nodeCrypto, withNewDisk(ledger, random.uint32() || 1)));
   await Promise.all([saved, store.close()]);
+}
+
+function openRobotLedger({ state }: SwarmConfig, random: Random, log: Log) {
+  return openLedgerFile({ folder: state, id: IDENTICAL_ID, isRobot: true, random, log });
 }

@@ -72,11 +72,7 @@ interface LedgerFile {
   readonly store: FileStore;
 }
 
-interface LedgerFileOptions extends Pick<FileStoreOptions, 'files' | 'timers'> {
-  /** The folder for durable state. */
-  readonly folder: string;
-  /** The base name of the file. */
-  readonly id: string;
+interface LedgerFileOptions extends Pick<FileStoreOptions, 'folder' | 'id' | 'files' | 'timers'> {
   /** Robots have a disk number, and pad controllers do not. */
   readonly isRobot: boolean;
   readonly random: Random;
@@ -84,14 +80,10 @@ interface LedgerFileOptions extends Pick<FileStoreOptions, 'files' | 'timers'> {
 }
 
 /** Throws a StoreError if the file cannot be read or is from a later version. */
-export function openLedgerFile(options: LedgerFileOptions): LedgerFile {
-  const { folder, id, isRobot, random, log, files, timers } = options;
+export function openLedgerFile({ isRobot, random, log, ...where }: LedgerFileOptions): LedgerFile {
   const store = openFileStore({
-    folder,
-    id,
+    ...where,
     kind: 'places',
-    files,
-    timers,
     onError: (message) =>
       message === null ? log.info('the slot assignments can be saved again') : log.error(message),
   });

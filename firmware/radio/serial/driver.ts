@@ -6,7 +6,6 @@
  */
 
 import type { SharedProfile, Uart } from '../../../src/radio/profile.ts';
-import type { Timeline } from '../../../src/radio/timeline.ts';
 import type { Completion } from '../../../src/radio/transmit.ts';
 import type { Port } from './port.ts';
 
@@ -49,10 +48,4 @@ export interface Session {
   put(packed: Uint8Array): void;
   /** Cancels all pending waits. */
   end(): void;
-}
-
-/** The resources that a session uses to configure a module. */
-export interface SetupContext {
-  readonly port: Port;
-  readonly timeline: Timeline;
 }

@@ -6,19 +6,10 @@
  * encryption key cannot be read and is left unchanged.
  */
 
-import {
-  askBytes,
-  EBYTE_BAUDS,
-  ebyteAirtime,
-  equalBytes,
-  formatHex,
-  inSettingMode,
-  noRegistersError,
-  powerCode,
-  unknownChannelWarning,
-} from './ebyte.ts';
+import { equalBytes } from '../../../src/wire/bytes.ts';
+import { askBytes, EBYTE, EBYTE_BAUDS, formatHex, inSettingMode, powerCode } from './ebyte.ts';
+import { type ModuleSetupContext, noAnswerError } from './inbox.ts';
 import { COMMON, type Setting, UINT16 } from './module-kind.ts';
-import type { ModuleSetupContext } from './module-setup.ts';
 import { type ModuleSettings, transparentKind, type Wired } from './transparent.ts';
 
 /** ADDH, ADDL, NETID, REG0 to REG3. */
@@ -28,7 +19,7 @@ const WRITE = [0xc0, 0x00, REGISTERS];
 /** A reply repeats the request's header, with C1 as the command. */
 const ANSWER = READ;
 
-const WIRES = 'M1 is wired to the line in lines.set, M0 to ground';
+const WIRING = 'check that M1 is wired to the line in lines.set, M0 to ground, and TX to RX';
 
 /** Air rates in bits per second, indexed by their code in REG0 (E22-900T22S manual, 7.2). */
 const E22_AIR_RATES: readonly number[] = [300, 1200, 2400, 4800, 9600, 19_200, 38_400, 62_500];
@@ -59,35 +50,25 @@ const SETTINGS = {
 export type E22Settings = ModuleSettings<'e22', typeof SETTINGS> & Wired;
 
 export const E22 = transparentKind({
+  ...EBYTE,
   kind: 'e22',
   label: 'an E22',
-  defaultBaud: 9600,
-  bauds: EBYTE_BAUDS,
   settings: SETTINGS,
   setPins: 'M1 pin (with M0 grounded)',
-  hasAux: true,
-  defaultTiming: () => 'lora-sf9',
   setUp: setUpE22,
-  unknownBandWarning: unknownChannelWarning,
   // The E22-400T22S and the E22-900T22S. No channel is in a European band on both.
   frequenciesMhz: ({ module: { channel } }) =>
     channel === null ? [] : [410.125 + channel, 850.125 + channel],
-  airtime: ebyteAirtime,
   listensOnLora: ({ module }) => module.listen === true,
 });
 
-async function setUpE22(
-  settings: E22Settings,
-  context: ModuleSetupContext,
-): Promise<string | null> {
-  const { setLine } = settings;
-  if (setLine === null) return null;
-  return inSettingMode(context, setLine, async () => {
+function setUpE22(settings: E22Settings, context: ModuleSetupContext): Promise<string | null> {
+  return inSettingMode(context, settings.setLine, async () => {
     const length = ANSWER.length + REGISTERS;
     const present = await askBytes(context, READ, ANSWER, length);
-    if (present === null) return noRegistersError('the E22', WIRES, context);
+    if (present === null) return noAnswerError('the E22', 'a register read', context, WIRING);
     const registers = present.slice(ANSWER.length);
-    const wanted = e22Registers(registers, settings, context.baud);
+    const wanted = Uint8Array.from(e22Registers(registers, settings, context.baud));
     if (equalBytes(registers, wanted)) return null;
     const question = [...WRITE, ...wanted];
     const answer = await askBytes(context, question, ANSWER, length);

@@ -6,19 +6,10 @@
  * write in different ways, so the parameters are read back afterwards.
  */
 
-import {
-  askBytes,
-  EBYTE_BAUDS,
-  ebyteAirtime,
-  equalBytes,
-  formatHex,
-  inSettingMode,
-  noRegistersError,
-  powerCode,
-  unknownChannelWarning,
-} from './ebyte.ts';
+import { equalBytes } from '../../../src/wire/bytes.ts';
+import { askBytes, EBYTE, EBYTE_BAUDS, formatHex, inSettingMode, powerCode } from './ebyte.ts';
+import { type ModuleSetupContext, noAnswerError } from './inbox.ts';
 import { COMMON, UINT16 } from './module-kind.ts';
-import type { ModuleSetupContext } from './module-setup.ts';
 import { type ModuleSettings, transparentKind, type Wired } from './transparent.ts';
 
 const READ = [0xc1, 0xc1, 0xc1];
@@ -28,7 +19,7 @@ const SAVED = 0xc0;
 const LENGTH = 6;
 const WRITE_MS = 250;
 
-const WIRES = 'M0 and M1 are wired to the line in lines.set';
+const WIRING = 'check that M0 and M1 are wired to the line in lines.set, and TX to RX';
 
 /** Air rates in bits per second, indexed by their code in SPED (E32-433T20D manual, 7.5). */
 const E32_AIR_RATES: readonly number[] = [300, 1200, 2400, 4800, 9600, 19_200];
@@ -52,37 +43,27 @@ const SETTINGS = {
 export type E32Settings = ModuleSettings<'e32', typeof SETTINGS> & Wired;
 
 export const E32 = transparentKind({
+  ...EBYTE,
   kind: 'e32',
   label: 'an E32',
-  defaultBaud: 9600,
-  bauds: EBYTE_BAUDS,
   settings: SETTINGS,
   setPins: 'M0 and M1 pins',
-  hasAux: true,
-  defaultTiming: () => 'lora-sf9',
   setUp: setUpE32,
   settingWarning({ channel = 0 }) {
     if (channel <= E32_LAST_CHANNEL) return null;
     const what = `no E32 model supports channel ${channel}`;
     return { key: 'channel', what, fix: `use a channel from 0 to ${E32_LAST_CHANNEL}` };
   },
-  unknownBandWarning: unknownChannelWarning,
   // The E32-433T20D, and the E32-868T20D or E32-900T20D. No channel is in a European band on both.
   frequenciesMhz: ({ module: { channel } }) =>
     channel === null ? [] : [410 + channel, 862 + channel],
-  airtime: ebyteAirtime,
 });
 
-async function setUpE32(
-  settings: E32Settings,
-  context: ModuleSetupContext,
-): Promise<string | null> {
-  const { setLine } = settings;
-  if (setLine === null) return null;
-  return inSettingMode(context, setLine, async () => {
+function setUpE32(settings: E32Settings, context: ModuleSetupContext): Promise<string | null> {
+  return inSettingMode(context, settings.setLine, async () => {
     const present = await read(context);
-    if (present === null) return noRegistersError('the E32', WIRES, context);
-    const wanted = e32Parameters(present, settings, context.baud);
+    if (present === null) return noAnswerError('the E32', 'a register read', context, WIRING);
+    const wanted = Uint8Array.from(e32Parameters(present, settings, context.baud));
     if (equalBytes(present, wanted)) return null;
     const question = [SAVED, ...wanted];
     context.port.write(Uint8Array.from(question));

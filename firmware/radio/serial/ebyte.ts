@@ -5,7 +5,7 @@
 
 import { type Airtime, airtimeMs } from '../../../src/radio/airtime.ts';
 import { USUAL_FRAME_BYTES } from '../../../src/radio/profile.ts';
-import { driveLine, type ModuleSetupContext, noAnswerError, useBaud } from './module-setup.ts';
+import { driveLine, type ModuleSetupContext, useBaud } from './inbox.ts';
 import type { OutputLine } from './port.ts';
 import type { TransparentConfig } from './transparent.ts';
 
@@ -20,11 +20,21 @@ export const EBYTE_BAUDS: readonly number[] = [
   1200, 2400, 4800, 9600, 19_200, 38_400, 57_600, 115_200,
 ];
 
+/** The part of the record that all Ebyte modules have in common. */
+export const EBYTE = {
+  defaultBaud: 9600,
+  bauds: EBYTE_BAUDS,
+  hasAux: true,
+  defaultTiming: () => 'lora-sf9' as const,
+  unknownBandWarning: unknownChannelWarning,
+  airtime: ebyteAirtime,
+} as const;
+
 /**
  * Ebyte does not publish the LoRa parameters behind its air rates, so this uses the nominal rate,
  * but only if that is slower than the timing profile.
  */
-export function ebyteAirtime(
+function ebyteAirtime(
   { module }: TransparentConfig<{ readonly airRate: number | null }>,
   assumed: Airtime,
 ): Airtime {
@@ -35,7 +45,7 @@ export function ebyteAirtime(
     : assumed;
 }
 
-export function unknownChannelWarning({
+function unknownChannelWarning({
   module,
 }: TransparentConfig<{ readonly channel: number | null }>): string | null {
   if (module.channel !== null) return null;
@@ -47,13 +57,14 @@ export function unknownChannelWarning({
 
 /**
  * Runs `work` with the mode pin held high, which means that the line is deasserted. A newly opened
- * port asserts the line, so the module starts in normal mode.
+ * port asserts the line, so the module starts in normal mode. Without the line, nothing is configured.
  */
 export async function inSettingMode(
   context: ModuleSetupContext,
-  line: OutputLine,
+  line: OutputLine | null,
   work: () => Promise<string | null>,
 ): Promise<string | null> {
+  if (line === null) return null;
   const noLine = await driveLine(context, line, { asserted: false });
   if (noLine !== null) return noLine;
   await context.inbox.pause(SWITCH_MS);
@@ -85,19 +96,7 @@ export function formatHex(bytes: Iterable<number>): string {
   return Array.from(bytes, (byte) => byte.toString(16).toUpperCase().padStart(2, '0')).join(' ');
 }
 
-export function noRegistersError(
-  module: string,
-  pins: string,
-  { inbox }: ModuleSetupContext,
-): string {
-  return noAnswerError(module, 'a register read', inbox, `check that ${pins}, and TX to RX`);
-}
-
 /** The register code of a power in dBm: its index in one of the rows. */
 export function powerCode(rows: readonly (readonly number[])[], powerDbm: number): number {
   return Math.max(...rows.map((row) => row.indexOf(powerDbm)));
-}
-
-export function equalBytes(a: ArrayLike<number>, b: ArrayLike<number>): boolean {
-  return a.length === b.length && Array.from(a).every((byte, i) => byte === b[i]);
 }

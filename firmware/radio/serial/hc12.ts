@@ -5,9 +5,16 @@
  * Settings are stored in flash, so they are written only if they differ.
  */
 
-import { encodeAscii, linesOf, printable } from './inbox.ts';
+import {
+  driveLine,
+  encodeAscii,
+  linesOf,
+  type ModuleSetupContext,
+  noAnswerError,
+  printable,
+  useBaud,
+} from './inbox.ts';
 import { COMMON, type Setting } from './module-kind.ts';
-import { driveLine, type ModuleSetupContext, noAnswerError, useBaud } from './module-setup.ts';
 import { type ModuleSettings, transparentKind, type Wired, withRate } from './transparent.ts';
 
 /** The manual: 40 ms from SET low to the first command, 80 ms from SET high to the first byte. */
@@ -86,16 +93,16 @@ async function write(settings: Hc12Settings, context: ModuleSetupContext): Promi
   const baud = await findBaud(context);
   if (baud === null) {
     const hint = 'check that SET is wired to the line in lines.set, and TX to RX';
-    return noAnswerError('the HC-12', 'AT', context.inbox, hint);
+    return noAnswerError('the HC-12', 'AT', context, hint);
   }
   const present = await ask(context, 'AT+RX', SETTINGS_LINES);
   if (present === null || present.length < SETTINGS_LINES)
-    return noAnswerError('the HC-12', 'AT+RX', context.inbox, 'power-cycle the module');
+    return noAnswerError('the HC-12', 'AT+RX', context, 'power-cycle the module');
   for (const { command, isPresent } of wanted(settings, context.baud)) {
     if (present.some(isPresent)) continue;
     const [answer = null] = (await ask(context, command, 1)) ?? [];
     if (answer === null)
-      return noAnswerError('the HC-12', command, context.inbox, 'check its power supply');
+      return noAnswerError('the HC-12', command, context, 'check its power supply');
     // Some versions append text to the reply, but none shortens it.
     if (!answer.startsWith(`OK+${command.slice('AT+'.length)}`))
       return `the HC-12 rejected ${command} (reply: ${printable(answer)}); use a value that the module supports`;

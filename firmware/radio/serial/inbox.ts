@@ -1,11 +1,13 @@
 /**
- * Buffers a module's output until it contains the reply to a command, or a timeout expires.
+ * The shared steps for configuring a module. The inbox buffers its output until that contains the
+ * reply to a command, or a timeout expires.
  *
  * An echo, a received frame or noise may precede the reply, so the caller searches everything that
  * arrived since the command.
  */
 
 import type { Timeline } from '../../../src/radio/timeline.ts';
+import type { OutputLine, Port } from './port.ts';
 
 /** Longer than any reply. When the buffer is full, the oldest bytes are dropped. */
 const HELD_BYTES = 1024;
@@ -21,10 +23,7 @@ export class Inbox {
   }
 
   push(bytes: Uint8Array): void {
-    const joined = new Uint8Array(this.held.length + bytes.length);
-    joined.set(this.held);
-    joined.set(bytes, this.held.length);
-    this.held = joined.length > HELD_BYTES ? joined.slice(-HELD_BYTES) : joined;
+    this.held = Uint8Array.from(Buffer.concat([this.held, bytes]).subarray(-HELD_BYTES));
     this.check?.();
   }
 
@@ -89,4 +88,44 @@ export function encodeAscii(text: string): Uint8Array {
 export function printable(text: string): string {
   const plain = text.replace(/[^\x20-\x7e]+/g, '.');
   return plain.length > 60 ? `${plain.slice(0, 60)}...` : plain;
+}
+
+/** The resources with which a session configures a transparent module. */
+export interface ModuleSetupContext {
+  readonly port: Port;
+  readonly inbox: Inbox;
+  /** The operating baud rate, at which the port was opened. */
+  readonly baud: number;
+}
+
+/** Drives the line that a module's pin is wired to. Resolves to an error message or null. */
+export async function driveLine(
+  { port }: ModuleSetupContext,
+  line: OutputLine,
+  { asserted }: { readonly asserted: boolean },
+): Promise<string | null> {
+  if (await port.setLine(line, asserted)) return null;
+  return (
+    `cannot configure the module: the serial port has no ${line.toUpperCase()} line; ` +
+    'use an adapter that has this line, or remove the lines setting and configure the module manually'
+  );
+}
+
+/** Changes the port's baud rate. Resolves to an error message or null. */
+export async function useBaud({ port }: ModuleSetupContext, baud: number): Promise<string | null> {
+  return (await port.setBaud(baud))
+    ? null
+    : `the serial port does not support ${baud} baud; use another baud rate`;
+}
+
+/** The error message for a missing reply. It distinguishes garbage from silence. */
+export function noAnswerError(
+  module: string,
+  question: string,
+  { inbox }: ModuleSetupContext,
+  hint: string,
+): string {
+  if (inbox.size > 0)
+    return `${module} sent an unreadable reply to ${question}; check the baud rate`;
+  return `${module} is not responding to ${question}; ${hint}`;
 }

@@ -129,7 +129,7 @@ class ModuleRadio implements SerialRadio {
       longestRetryMs,
       fraction: this.options.fraction ?? Math.random,
       onFrame: (frame, packedBytes) => {
-        this.silenceWatch?.heard();
+        this.silenceWatch?.begin();
         this.queue.heard(packedBytes);
         listener.onFrame(frame);
       },

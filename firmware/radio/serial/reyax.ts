@@ -10,7 +10,8 @@
 import type { LoraAirtime } from '../../../src/radio/airtime.ts';
 import type { SharedProfile } from '../../../src/radio/profile.ts';
 import type { Timeline } from '../../../src/radio/timeline.ts';
-import { type ModuleDriver, type Session, type SessionEvents, uartOf } from './driver.ts';
+import { CommandSession, RESTARTED } from './command-session.ts';
+import { type ModuleDriver, uartOf } from './driver.ts';
 import { decodeLatin1, encodeAscii, printable } from './inbox.ts';
 import {
   COMMON,
@@ -20,7 +21,6 @@ import {
   type Setting,
   UINT16,
 } from './module-kind.ts';
-import type { Port } from './port.ts';
 import { REYAX_DATA_BYTES, ReyaxLines, type ReyaxOutput } from './reyax-lines.ts';
 import {
   formatAnswer,
@@ -38,8 +38,6 @@ const FRAMING_BYTES = 16;
 /** Base64 encodes three bytes in four characters. */
 const MTU_BYTES = (REYAX_DATA_BYTES / 4) * 3;
 const BROADCAST = 0;
-/** The session fails after this many frames without a reply. */
-const MAX_UNANSWERED_FRAMES = 5;
 
 const TEXT = /^[A-Za-z0-9_-]+$/;
 
@@ -136,7 +134,8 @@ function reyaxDriver(config: ReyaxConfig, given: SharedProfile, timeline: Timeli
     profile: { ...given, uart, mtuBytes: Math.ceil((mtuBytes * 4) / 3) },
     completion: 'signalled',
     pack: (frame) => encodeAscii(Buffer.from(frame).toString('base64url')),
-    begin: (port, events) => new ReyaxSession(config, given, port, timeline, events),
+    begin: (port, events) =>
+      new ReyaxSession({ ...config, profile: given }, port, timeline, events),
   };
 }
 
@@ -148,34 +147,9 @@ function unpack(data: string): Uint8Array | null {
   return bytes.toString('base64url') === data ? Uint8Array.from(bytes) : null;
 }
 
-class ReyaxSession implements Session {
-  private readonly config: ReyaxConfig;
-  private readonly profile: SharedProfile;
-  private readonly port: Port;
-  private readonly timeline: Timeline;
-  private readonly events: SessionEvents;
+class ReyaxSession extends CommandSession<ReyaxConfig & { profile: SharedProfile }, string> {
   private readonly lines = new ReyaxLines();
-  /** Receives reply lines during setup. */
-  private answer: ((line: string | null) => void) | null = null;
-  private isReady = false;
-  private isOver = false;
-  private receivedBytes = 0;
-  private unansweredFrames = 0;
   private lastError = '';
-
-  constructor(
-    config: ReyaxConfig,
-    profile: SharedProfile,
-    port: Port,
-    timeline: Timeline,
-    events: SessionEvents,
-  ) {
-    this.config = config;
-    this.profile = profile;
-    this.port = port;
-    this.timeline = timeline;
-    this.events = events;
-  }
 
   async ready(): Promise<string | null> {
     const error = await setUpReyax(this.config, this.ask, () => this.receivedBytes > 0);
@@ -189,7 +163,7 @@ class ReyaxSession implements Session {
    * frame takes six times as long as at 9.
    */
   private async compareSpeed(): Promise<void> {
-    const { airtime } = this.profile;
+    const { airtime } = this.config.profile;
     const present = await spreadingFactorOf(this.ask);
     if (airtime.kind !== 'lora' || present === null || present <= airtime.spreadingFactor) return;
     this.events.onNotice(
@@ -198,21 +172,10 @@ class ReyaxSession implements Session {
     );
   }
 
-  private ask: ReyaxAsk = (command, isAnswer, withinMs) =>
-    new Promise((resolve) => {
-      const settle = (line: string | null) => {
-        if (this.answer !== answer) return;
-        this.answer = null;
-        resolve(line);
-      };
-      const answer = (line: string | null) => {
-        if (line === null || isAnswer(line) || line.startsWith('+ERR')) settle(line);
-      };
-      this.answer = answer;
-      this.timeline.at(this.timeline.nowMs + withinMs, () => settle(null));
-      if (this.isOver) settle(null);
-      else this.port.write(encodeAscii(`${command}\r\n`));
-    });
+  private ask: ReyaxAsk = (command, isAnswer, withinMs) => {
+    const isAnswerOrError = (line: string) => isAnswer(line) || line.startsWith('+ERR');
+    return this.request(encodeAscii(`${command}\r\n`), isAnswerOrError, withinMs);
+  };
 
   onData(bytes: Uint8Array): void {
     this.receivedBytes += bytes.length;
@@ -232,13 +195,13 @@ class ReyaxSession implements Session {
       }
       case 'line':
         if (this.isReady) this.hearLine(said.line);
-        else this.answer?.(said.line);
+        else this.onReply?.(said.line);
     }
   }
 
   private hearLine(line: string): void {
     if (line === '+READY') {
-      this.events.onFailure('the radio module restarted unexpectedly; check its power supply');
+      this.events.onFailure(RESTARTED);
       return;
     }
     if (line === '+OK') this.lastError = '';
@@ -257,19 +220,7 @@ class ReyaxSession implements Session {
     );
   }
 
-  put(packed: Uint8Array): void {
-    this.unansweredFrames += 1;
-    if (this.unansweredFrames > MAX_UNANSWERED_FRAMES) {
-      this.events.onFailure('the radio module stopped responding; check its power and wiring');
-      return;
-    }
-    this.port.write(
-      encodeAscii(`AT+SEND=${BROADCAST},${packed.length},${decodeLatin1(packed)}\r\n`),
-    );
-  }
-
-  end(): void {
-    this.isOver = true;
-    this.answer?.(null);
+  protected sendCommand(packed: Uint8Array): Uint8Array {
+    return encodeAscii(`AT+SEND=${BROADCAST},${packed.length},${decodeLatin1(packed)}\r\n`);
   }
 }

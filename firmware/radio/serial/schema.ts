@@ -9,17 +9,8 @@ import { isMapping } from '../../settings/path.ts';
 import { described, optional, reject } from '../../settings/schema-kit.ts';
 import type { LinkConfigs } from '../../settings/swarm-config.ts';
 import type { TransportSettings } from '../transport.ts';
-import type { Setting, Settings } from './module-kind.ts';
-import {
-  defaultTimingOf,
-  isTransparent,
-  MODULE_NAMES,
-  MODULES,
-  type ModuleName,
-  moduleOfFile,
-  type SerialConfig,
-} from './modules.ts';
-import { settingWarningsOf, validateSettings } from './validation.ts';
+import type { Setting, Settings, Limit, ModuleKind, PortConfig, PortFile } from './module-kind.ts';
+import { defaultTimingOf, isTransparent, MODULE_NAMES, MODULES, type ModuleName, moduleOfFile, type SerialConfig, type ModuleSelector } from './modules.ts';
 
 const KINDS = Object.values(MODULES);
 
@@ -33,7 +24,7 @@ type SettingsShape = {
   [Key in SettingKey]: z.ZodOptional<z.ZodType<ValueOf<SettingsOf<ModuleName>, Key>>>;
 };
 
-/** The settings of all modules side by side. `misfits` checks which of them the module has. */
+/** The settings of all modules side by side. `validateSettings` checks which of them the module has. */
 function settingsShape(): SettingsShape {
   const all: Settings = Object.assign({}, ...KINDS.map(({ settings }) => settings));
   const keys = unique([...LISTED_FIRST, ...Object.keys(all)]);
@@ -126,10 +117,10 @@ export const serialSettings: TransportSettings<LinkConfigs['serial'], SerialFile
   paths: [['path']],
   defaultProfile: (written) =>
     isMapping(written) ? defaultTimingOf(written as SerialFile) : DEFAULT_PROFILE,
-  warnings: (written, path) =>
-    settingWarningsOf(written).map(({ key, what, fix }) => {
-      return { path: [...path, key], what, fix };
-    }),
+  warnings(written, path) {
+    const found = moduleOfFile(written).settingWarning?.(written);
+    return found ? [{ path: [...path, found.key], what: found.what, fix: found.fix }] : [];
+  },
   resolve(written, resolvePath) {
     const config = serialConfigOf(written);
     const { dutyPercent } = written;
@@ -139,3 +130,72 @@ export const serialSettings: TransportSettings<LinkConfigs['serial'], SerialFile
     };
   },
 };
+
+/** The keys that validation reads by name. All other keys are module settings. */
+type SettingsFile = ModuleSelector & PortFile;
+
+interface SettingIssue {
+  readonly key: string;
+  /** The problem and its fix, separated by `; `, or only the fix. */
+  readonly message: string;
+}
+
+const NOT_SETTINGS = ['driver', 'path', 'baud', 'module', 'dutyPercent', 'lines'];
+
+/**
+ * Validates `radio.serial` against the record of its module: unsupported settings, values out of
+ * range, and missing or superfluous control lines.
+ */
+function validateSettings(file: SettingsFile): SettingIssue[] {
+  const kind = moduleOfFile(file);
+  const found: SettingIssue[] = [];
+  if (file.module !== undefined && file.driver !== 'transparent') {
+    const message = `the ${file.driver} driver does not use this setting; remove it`;
+    found.push({ key: 'module', message });
+  }
+  for (const [key, value] of Object.entries(file)) {
+    const setting = kind.settings[key];
+    if (setting === undefined && !NOT_SETTINGS.includes(key))
+      found.push({ key, message: unknownSettingMessage(kind, key) });
+    const limit = key === 'baud' ? kind.bauds && { oneOf: kind.bauds } : setting?.limit;
+    const allowed = limit === undefined ? null : limitOf(limit, value as number);
+    if (allowed !== null) found.push({ key, message: `${kind.label} accepts ${allowed}` });
+  }
+  return [...found, ...validateLines(file, kind)];
+}
+
+
+function unknownSettingMessage(kind: ModuleKind<PortConfig>, key: string): string {
+  const known = Object.keys(kind.settings);
+  if (known.length === 0) {
+    const fix = 'remove it, or specify the module, for example module: hc12';
+    return `cannot set ${key} because the module type is unknown; ${fix}`;
+  }
+  return `${kind.label} has no such setting; remove it (supported settings: ${known.join(', ')})`;
+}
+
+/** Describes the allowed values if `value` is not one of them, otherwise null. */
+function limitOf(rule: Limit, value: number): string | null {
+  if ('oneOf' in rule) return rule.oneOf.includes(value) ? null : `one of ${rule.oneOf.join(', ')}`;
+  return value >= rule.from && value <= rule.to ? null : `${rule.from} to ${rule.to}`;
+}
+
+function validateLines(file: SettingsFile, kind: ModuleKind<PortConfig>): SettingIssue[] {
+  const { lines = {} } = file;
+  const pins = kind.setPins;
+  const found: SettingIssue[] = [];
+  if (lines.set !== undefined && pins === undefined) {
+    const message = `${kind.label} has no configuration pin; remove lines.set`;
+    found.push({ key: 'lines', message });
+  }
+  if (lines.aux !== undefined && !kind.hasAux) {
+    found.push({ key: 'lines', message: `${kind.label} has no AUX pin; remove lines.aux` });
+  }
+  const first = Object.keys(file).find((key) => !NOT_SETTINGS.includes(key));
+  if (pins !== undefined && lines.set === undefined && first !== undefined) {
+    const what = `${kind.label} can be configured only through its ${pins}`;
+    const fix = 'specify which serial control line you wired, for example lines: { set: rts }';
+    found.push({ key: first, message: `${what}; ${fix}, or remove ${first}` });
+  }
+  return found;
+}

@@ -7,10 +7,10 @@
  */
 
 import type { Timeline } from '../../../src/radio/timeline.ts';
-import type { ModuleDriver, Session } from './driver.ts';
+import type { ModuleDriver, Session, SessionEvents } from './driver.ts';
 import type { OpenPort, Port } from './port.ts';
 
-interface SerialLinkOptions {
+interface SerialLinkOptions extends Omit<SessionEvents, 'onFailure'> {
   readonly path: string;
   readonly baud: number;
   readonly driver: ModuleDriver;
@@ -20,10 +20,6 @@ interface SerialLinkOptions {
   readonly longestRetryMs: number;
   /** Random numbers in [0, 1), for back-off jitter. */
   readonly fraction: () => number;
-  onFrame(frame: Uint8Array, packedBytes: number): void;
-  onDrop(reason: string, bytes: number): void;
-  onFinished(): void;
-  onNotice(text: string): void;
   onUp(): void;
   /** Also called before the first onUp. Not repeated while the reason stays the same. */
   onDown(reason: string): void;

@@ -6,9 +6,14 @@
  * Settings are written only if they differ, because they are stored in flash and require a restart.
  */
 
-import { encodeAscii, linesOf, printable } from './inbox.ts';
+import {
+  encodeAscii,
+  linesOf,
+  type ModuleSetupContext,
+  noAnswerError,
+  printable,
+} from './inbox.ts';
 import { COMMON, UINT16 } from './module-kind.ts';
-import { type ModuleSetupContext, noAnswerError } from './module-setup.ts';
 import { type ModuleSettings, transparentKind, withRate } from './transparent.ts';
 
 /** A second of silence before and after the plus signs. */
@@ -79,7 +84,7 @@ async function setUpSik(
   if (!(await enter(context))) {
     const hint =
       'check that it is a SiK radio, that the baud rate is correct, and that TX is wired to RX';
-    return noAnswerError('the radio', '+++', context.inbox, hint);
+    return noAnswerError('the radio', '+++', context, hint);
   }
   const wanted: readonly (readonly [number, number | null])[] = [
     [SERIAL_SPEED, Math.floor(context.baud / 1000)],
@@ -118,7 +123,7 @@ async function sendCommand(context: ModuleSetupContext, command: string): Promis
   const answer = await ask(context, command);
   if (answer === 'OK') return null;
   if (answer === null)
-    return noAnswerError('the radio', command, context.inbox, 'check its power supply');
+    return noAnswerError('the radio', command, context, 'check its power supply');
   return `the radio rejected ${command} (reply: ${printable(answer)}); use a value that the radio supports`;
 }
 

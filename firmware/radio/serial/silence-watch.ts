@@ -34,15 +34,12 @@ export class SilenceWatch {
     this.options = options;
   }
 
-  /** The radio is ready. */
+  /** The radio is ready, or has heard a frame. */
   begin(): void {
     this.sinceMs = this.options.timeline.nowMs;
     this.wait();
   }
 
-  heard(): void {
-    this.begin();
-  }
 
   end(): void {
     this.sinceMs = null;

@@ -11,11 +11,9 @@ import type { SharedProfile } from '../../../src/radio/profile.ts';
 import type { Timeline } from '../../../src/radio/timeline.ts';
 import { equalBytes } from '../../../src/wire/bytes.ts';
 import { CobsReader, encodeCobs, MAX_COBS_FRAME_BYTES } from '../../../src/wire/cobs.ts';
-import { AuxWatch } from './aux-watch.ts';
 import { type ModuleDriver, type Session, type SessionEvents, uartOf } from './driver.ts';
-import { Inbox } from './inbox.ts';
+import { Inbox, type ModuleSetupContext } from './inbox.ts';
 import type { ModuleKind, PortConfig, PortFile, Settings } from './module-kind.ts';
-import type { ModuleSetupContext } from './module-setup.ts';
 import type { InputLine, OutputLine, Port } from './port.ts';
 
 /** The COBS overhead per packet that src/radio/profiles.ts assumes. */
@@ -110,7 +108,7 @@ function transparentDriver(
     profile: { ...given, uart, mtuBytes: encodedBytes(mtuBytes) },
     completion: config.auxLine === null ? 'computed' : 'signalled',
     pack: encodeCobs,
-    begin: (port, events) => new TransparentSession(config, setUp, { port, timeline }, events),
+    begin: (port, events) => transparentSession({ config, setUp, port, timeline, events }),
   };
 }
 
@@ -118,68 +116,86 @@ function encodedBytes(frameBytes: number): number {
   return Math.max(frameBytes + COBS_BYTES, encodeCobs(new Uint8Array(frameBytes).fill(1)).length);
 }
 
-class TransparentSession implements Session {
-  private readonly config: TransparentConfig;
-  private readonly setUp: SetUp;
-  private readonly context: { readonly port: Port; readonly timeline: Timeline };
-  private readonly events: SessionEvents;
-  private readonly reader = new CobsReader();
-  private readonly echoes = new Echoes();
-  private readonly inbox: Inbox;
-  private readonly watch: BaudWatch;
-  private readonly aux: AuxWatch | null;
-  private isReady = false;
+interface SessionOptions {
+  readonly config: TransparentConfig;
+  readonly setUp: SetUp;
+  readonly port: Port;
+  readonly timeline: Timeline;
+  readonly events: SessionEvents;
+}
 
-  constructor(
-    config: TransparentConfig,
-    setUp: SetUp,
-    context: { readonly port: Port; readonly timeline: Timeline },
-    events: SessionEvents,
-  ) {
-    this.config = config;
-    this.setUp = setUp;
-    this.context = context;
-    this.events = events;
-    this.inbox = new Inbox(context.timeline);
-    this.watch = new BaudWatch(context.timeline, events.onNotice);
-    this.aux = config.auxLine && new AuxWatch(context, config.auxLine, events.onFinished);
-  }
+function transparentSession({ config, setUp, port, timeline, events }: SessionOptions): Session {
+  const { baud, auxLine } = config;
+  const reader = new CobsReader();
+  const echoes = new Echoes();
+  const inbox = new Inbox(timeline);
+  const watch = new BaudWatch(timeline, events.onNotice);
+  let stopPolling = (): void => {};
+  let isReady = false;
+  const onFrame = (frame: Uint8Array): void => {
+    watch.frame();
+    if (echoes.isEcho(frame)) events.onDrop('echo', frame.length);
+    else events.onFrame(frame, frame.length + COBS_BYTES);
+  };
+  return {
+    async ready() {
+      const error = (await setUp({ port, inbox, baud })) ?? (await (auxLine && checkAux(port, auxLine)));
+      inbox.end();
+      isReady = true;
+      return error;
+    },
+    onData(bytes) {
+      if (!isReady) return inbox.push(bytes);
+      watch.countBytes(bytes.length);
+      reader.push(bytes, onFrame, events.onDrop);
+    },
+    put(packed) {
+      echoes.sent(packed);
+      port.write(packed);
+      stopPolling();
+      if (auxLine) stopPolling = awaitIdle(port, auxLine, timeline, events.onFinished);
+    },
+    end() {
+      inbox.end();
+      stopPolling();
+    },
+  };
+}
 
-  async ready(): Promise<string | null> {
-    const context = { ...this.context, inbox: this.inbox, baud: this.config.baud };
-    const error = (await this.setUp(context)) ?? (await this.aux?.checkLine()) ?? null;
-    this.inbox.end();
-    this.isReady = true;
-    return error;
-  }
+/** An error message if the line cannot be read, otherwise null. */
+async function checkAux(port: Port, line: InputLine): Promise<string | null> {
+  if ((await port.readLine(line)) !== null) return null;
+  return `cannot read AUX: the serial port has no ${line.toUpperCase()} line; remove lines.aux, or use an adapter that has this line`;
+}
 
-  onData(bytes: Uint8Array): void {
-    if (!this.isReady) {
-      this.inbox.push(bytes);
-      return;
-    }
-    this.watch.countBytes(bytes.length);
-    this.reader.push(
-      bytes,
-      (frame) => {
-        this.watch.frame();
-        if (this.echoes.isEcho(frame)) this.events.onDrop('echo', frame.length);
-        else this.events.onFrame(frame, frame.length + COBS_BYTES);
-      },
-      this.events.onDrop,
-    );
-  }
+const POLL_INTERVAL_MS = 5;
+/** The pin falls some milliseconds after the first byte. */
+const FIRST_POLL_MS = 10;
+/** Six seconds of polling. The transmit queue has moved on by then. */
+const MAX_POLLS = 1200;
 
-  put(packed: Uint8Array): void {
-    this.echoes.sent(packed);
-    this.context.port.write(packed);
-    this.aux?.sent();
-  }
-
-  end(): void {
-    this.inbox.end();
-    this.aux?.end();
-  }
+/**
+ * Polls a module's AUX pin, which is low while the module has data to send (E22-900T22S user
+ * manual, 5.6.2). Node.js has no event for a change of a control line.
+ *
+ * A high pin means that the module's buffer is empty, not that the frame has left the antenna. The
+ * transmit queue therefore also computes the air time, and waits for the later of the two.
+ * Call it when the module gets a frame. Returns a function that stops polling.
+ */
+function awaitIdle(port: Port, line: InputLine, timeline: Timeline, onIdle: () => void) {
+  let isStopped = false;
+  const poll = (inMs: number, polls: number): void =>
+    timeline.at(timeline.nowMs + inMs, async () => {
+      if (isStopped) return;
+      const isLow = await port.readLine(line);
+      if (isStopped || polls >= MAX_POLLS) return;
+      if (isLow === false) onIdle();
+      else poll(POLL_INTERVAL_MS, polls + 1);
+    });
+  poll(FIRST_POLL_MS, 0);
+  return (): void => {
+    isStopped = true;
+  };
 }
 
 /** A few frames' worth. Less may be noise on an idle channel. */

@@ -66,22 +66,11 @@ export class XbeeReader {
     const { held } = this;
     if (count < 2) return;
     const length = held[0]! * 256 + held[1]!;
-    if (length === 0 || length > XBEE_DATA_BYTES) {
-      this.giveUp(count);
-      return;
-    }
-    if (count < 2 + length + 1) return;
-    const data = held.slice(2, 2 + length);
-    if (held[2 + length] !== checksum(data)) {
-      this.giveUp(count);
-      return;
-    }
+    const isPossible = length > 0 && length <= XBEE_DATA_BYTES;
+    if (isPossible && count < 2 + length + 1) return;
     this.count = null;
-    onFrame(data);
-  }
-
-  private giveUp(count: number): void {
-    this.noise += count + 1;
-    this.count = null;
+    const data = isPossible ? held.slice(2, 2 + length) : null;
+    if (data !== null && held[2 + length] === checksum(data)) onFrame(data);
+    else this.noise += count + 1;
   }
 }

@@ -7,10 +7,10 @@
 
 import type { SharedProfile } from '../../../src/radio/profile.ts';
 import type { Timeline } from '../../../src/radio/timeline.ts';
-import { type ModuleDriver, type Session, type SessionEvents, uartOf } from './driver.ts';
+import { CommandSession, RESTARTED } from './command-session.ts';
+import { type ModuleDriver, uartOf } from './driver.ts';
 import { encodeAscii, Inbox } from './inbox.ts';
 import { COMMON, integerSetting, type ModuleKind, UINT16 } from './module-kind.ts';
-import type { Port } from './port.ts';
 import { encodeXbee, XbeeReader } from './xbee-frames.ts';
 import { setUpXbee, type XbeeAsk, type XbeeConfig } from './xbee-setup.ts';
 
@@ -19,8 +19,6 @@ const MTU_BYTES = 100;
 /** Start, length, type, id, address, options, checksum. */
 const FRAMING_BYTES = 9;
 const ANSWER_MS = 300;
-/** The session fails after this many frames without a transmit status. */
-const MAX_UNANSWERED_FRAMES = 5;
 
 const SEND = 0x01;
 const COMMAND = 0x08;
@@ -84,29 +82,11 @@ function xbeeDriver(config: XbeeConfig, given: SharedProfile, timeline: Timeline
   };
 }
 
-class XbeeSession implements Session {
-  private readonly config: XbeeConfig;
-  private readonly port: Port;
-  private readonly timeline: Timeline;
-  private readonly events: SessionEvents;
+class XbeeSession extends CommandSession<XbeeConfig, Uint8Array> {
   private readonly reader = new XbeeReader();
-  private readonly inbox: Inbox;
-  /** Receives the reply to the pending command. */
-  private answer: ((data: Uint8Array | null) => void) | null = null;
-  private isReady = false;
-  private isOver = false;
-  private receivedBytes = 0;
+  private readonly inbox = new Inbox(this.timeline);
   private frameId = 0;
-  private unansweredFrames = 0;
   private lastStatus = 0;
-
-  constructor(config: XbeeConfig, port: Port, timeline: Timeline, events: SessionEvents) {
-    this.config = config;
-    this.port = port;
-    this.timeline = timeline;
-    this.events = events;
-    this.inbox = new Inbox(timeline);
-  }
 
   async ready(): Promise<string | null> {
     const { port, inbox, ask } = this;
@@ -119,22 +99,9 @@ class XbeeSession implements Session {
 
   private ask: XbeeAsk = async (name, value) => {
     const id = this.nextId();
-    const data = await new Promise<Uint8Array | null>((resolve) => {
-      const settle = (answer: Uint8Array | null) => {
-        if (this.answer !== take) return;
-        this.answer = null;
-        resolve(answer);
-      };
-      const take = (answer: Uint8Array | null) => {
-        // Ignore a late reply to an earlier command.
-        if (answer === null || answer[1] === id) settle(answer);
-      };
-      this.answer = take;
-      this.timeline.at(this.timeline.nowMs + ANSWER_MS, () => settle(null));
-      if (this.isOver) settle(null);
-      else
-        this.port.write(encodeXbee(Uint8Array.from([COMMAND, id, ...encodeAscii(name), ...value])));
-    });
+    const command = encodeXbee(Uint8Array.from([COMMAND, id, ...encodeAscii(name), ...value]));
+    // A late reply to an earlier command has another id.
+    const data = await this.request(command, (reply) => reply[1] === id, ANSWER_MS);
     return data === null || data.length < 5 ? null : { status: data[4]!, value: data.slice(5) };
   };
 
@@ -162,7 +129,7 @@ class XbeeSession implements Session {
       if (data.length > received) this.events.onFrame(data.slice(received), data.length - received);
       else this.events.onDrop('malformed', data.length);
     } else if (sent !== undefined && data.length > sent) this.hearSent(data[1]!, data[sent]!);
-    else if (type === COMMAND_ANSWER) this.answer?.(data);
+    else if (type === COMMAND_ANSWER) this.onReply?.(data);
     else if (type === MODEM_STATUS) this.hearStatus(data[1]);
   }
 
@@ -181,23 +148,16 @@ class XbeeSession implements Session {
   }
 
   private hearStatus(status: number | undefined): void {
-    if (!this.isReady || (status !== HARDWARE_RESET && status !== WATCHDOG_RESET)) return;
-    this.events.onFailure('the radio module restarted unexpectedly; check its power supply');
+    const isReset = status === HARDWARE_RESET || status === WATCHDOG_RESET;
+    if (this.isReady && isReset) this.events.onFailure(RESTARTED);
   }
 
-  put(packed: Uint8Array): void {
-    this.unansweredFrames += 1;
-    if (this.unansweredFrames > MAX_UNANSWERED_FRAMES) {
-      this.events.onFailure('the radio module stopped responding; check its power and wiring');
-      return;
-    }
-    const head = [SEND, this.nextId(), ...BROADCAST, NO_OPTIONS];
-    this.port.write(encodeXbee(Uint8Array.from([...head, ...packed])));
+  protected sendCommand(packed: Uint8Array): Uint8Array {
+    return encodeXbee(Uint8Array.from([SEND, this.nextId(), ...BROADCAST, NO_OPTIONS, ...packed]));
   }
 
-  end(): void {
-    this.isOver = true;
+  override end(): void {
     this.inbox.end();
-    this.answer?.(null);
+    super.end();
   }
 }

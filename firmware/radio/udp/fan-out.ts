@@ -17,8 +17,8 @@ import {
 } from '../../../src/protocol/index.ts';
 import type { Timeline } from '../../../src/radio/timeline.ts';
 import { kindIn } from '../../../src/wire/frame.ts';
+import type { MemberFrames } from '../transport.ts';
 import { formatAddress, type UdpAddress } from './address.ts';
-import type { MemberFrames } from './platform.ts';
 import type { UdpSender, UdpSockets } from './sockets.ts';
 
 /** Far below the shortest slot of any timing profile. */

@@ -17,12 +17,16 @@ import {
 } from '../../../src/protocol/index.ts';
 import type { Radio } from '../../../src/runtime/ports.ts';
 import type { LinkConfigs } from '../../settings/swarm-config.ts';
-import { localMembers, type OpenRadioOptions, removedMembers } from '../transport.ts';
+import {
+  localMembers,
+  type OpenRadioOptions,
+  removedMembers,
+  type UdpPlatform,
+} from '../transport.ts';
 import { formatAddress, type UdpAddress, udpAddressOf } from './address.ts';
 import { UdpFanOut } from './fan-out.ts';
 import { heartbeatOf } from './heartbeat.ts';
 import { lookUpHosts } from './lookup.ts';
-import type { UdpPlatform } from './platform.ts';
 import { loopbackToListenOn, UdpResolver } from './resolver.ts';
 import { UdpRouting } from './routing.ts';
 import { openUdpSockets, type UdpSockets } from './sockets.ts';
@@ -250,11 +254,9 @@ class UdpRadio implements Radio {
 
   private isSilent(host: string): boolean {
     const { nowMs } = this.options.timeline;
-    for (const [member, address] of this.addresses) {
-      if (address.host !== host) continue;
-      if (this.routing.peer(member).activeRoutes(nowMs).length === 0) return true;
-    }
-    return false;
+    const isUnheard = (peer: MemberIndex) =>
+      this.routing.peer(peer).activeRoutes(nowMs).length === 0;
+    return this.addresses.entries().some(([peer, at]) => at.host === host && isUnheard(peer));
   }
 
   private watchSilence(): void {

@@ -12,10 +12,10 @@ import { DuplicateFilter } from '../../../src/radio/duplicate-filter.ts';
 import type { ContentKind } from '../../../src/wire/codec.ts';
 import { type DropReason, type Frame, headerOf, kindIn } from '../../../src/wire/frame.ts';
 import { ADMINISTRATOR, NEWCOMER } from '../../../src/wire/service-frames.ts';
+import type { MemberFrames } from '../transport.ts';
 import { isLoopbackHost, type UdpAddress } from './address.ts';
 import { type Introduction, introductionIn, isHeartbeat } from './heartbeat.ts';
 import { MAX_ROUTES, positionOf, UdpPeer } from './peer.ts';
-import type { MemberFrames } from './platform.ts';
 
 const GUEST_MS = 5000;
 /** Per sender. More than one, so that a replay does not displace the real guest. */
@@ -58,21 +58,15 @@ export class UdpRouting {
   }
 
   peer(member: MemberIndex): UdpPeer {
-    const peer = this.peers.get(member) ?? new UdpPeer(this.options.timeoutMs);
-    this.peers.set(member, peer);
-    return peer;
+    return this.peers.getOrInsertComputed(member, () => new UdpPeer(this.options.timeoutMs));
   }
 
   /** The addresses that get every frame. */
   targets(nowMs: number) {
     return [...this.peers].flatMap(([member, peer]) =>
       peer.destinations(nowMs).map((route) => {
-        return {
-          host: route.host,
-          port: route.port,
-          member,
-          isActive: peer.isActive(route, nowMs),
-        };
+        const { host, port } = route;
+        return { host, port, member, isActive: peer.isActive(route, nowMs) };
       }),
     );
   }
@@ -153,12 +147,8 @@ export class UdpRouting {
    * gets them only from its peers' addresses, so that other hosts cannot raise those alarms.
    */
   private refuse(bytes: Uint8Array, reason: DropReason, { host, port }: UdpAddress): void {
-    for (const peer of this.peers.values()) {
-      if (peer.routeFrom(host, port) === undefined) continue;
-      this.options.deliver(bytes);
-      return;
-    }
-    this.options.drop(reason, bytes.length);
+    if (this.peers.values().some((peer) => peer.routeFrom(host, port))) this.options.deliver(bytes);
+    else this.options.drop(reason, bytes.length);
   }
 
   /** Routes and guests are added before delivery, because the member may answer synchronously. */

@@ -20,7 +20,7 @@ function load(name: string, text: string) {
   const folder = join(root, name);
   const store = openFileStore({ folder, id: 'r1', onError: () => {} });
   writeFileSync(store.path, text);
-  return { folder, start: () => loadDurable(store, folder, 'r1', random) };
+  return { folder, start: () => loadDurable(store, 'r1', random) };
 }
 
 test('a state file from a newer version stops the member with an error, and is kept', () => {

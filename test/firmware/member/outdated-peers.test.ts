@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { OutdatedPeers } from '../../../firmware/member/outdated-peers.ts';
+import { OutdatedPeers } from '../../../firmware/member/wire-versions.ts';
 import type { Frame } from '../../../src/wire/frame.ts';
 
 const PEER = 1;

@@ -1,6 +1,6 @@
 import { createRequire } from 'node:module';
 import { expect, test } from 'vitest';
-import { Client } from '../../../firmware/mqtt/client-class.ts';
+import { Client } from '../../../firmware/mqtt/open-client.ts';
 
 test('the MQTT client’s packet library has its number cache disabled', () => {
   expect(Client.name).toBe('MqttClient');

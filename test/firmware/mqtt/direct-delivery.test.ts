@@ -3,8 +3,8 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import * as fc from 'fast-check';
 import { generate } from 'mqtt-packet';
 import { expect, test } from 'vitest';
-import { Client } from '../../../firmware/mqtt/client-class.ts';
-import { deliverDirectly } from '../../../firmware/mqtt/direct-delivery.ts';
+import { Client } from '../../../firmware/mqtt/open-client.ts';
+import { deliverDirectly } from '../../../firmware/mqtt/packets.ts';
 
 const CONNACK = generate({ cmd: 'connack', returnCode: 0, sessionPresent: false });
 const publish = (topic: string, payload: Buffer, retain = false) =>

@@ -1,4 +1,4 @@
-import type { UdpPlatform } from '../../../firmware/radio/udp/platform.ts';
+import type { UdpPlatform } from '../../../firmware/radio/transport.ts';
 import { openUdpSockets, type UdpSocketOptions } from '../../../firmware/radio/udp/sockets.ts';
 
 /** Real sockets that fail as a network interface does: open ones report errors, and binds fail. */

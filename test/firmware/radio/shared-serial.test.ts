@@ -1,7 +1,7 @@
 // Several members on one radio module.
 
 import { expect, test } from 'vitest';
-import { type ModuleUser, SharedModule } from '../../../firmware/radio/shared-serial.ts';
+import { type ModuleUser, SharedModule } from '../../../firmware/radio/serial-radio.ts';
 
 function stage() {
   const due: (() => void)[] = [];

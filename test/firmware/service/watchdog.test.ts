@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { watchTimer } from '../../../firmware/service/member-service.ts';
-import { feedWatchdog, watchdogMs } from '../../../firmware/service/watchdog.ts';
+import { feedWatchdog, watchdogMs } from '../../../firmware/service/notify.ts';
 
 describe('the watchdog timeout from the environment', () => {
   test.each([

@@ -19,7 +19,7 @@ test('a radio that hears no member reports that once, until it hears one', async
   const stage = watch();
   stage.watch.begin();
   await stage.time.pass(59_000);
-  stage.watch.heard();
+  stage.watch.begin();
   await stage.time.pass(59_000);
   expect(stage.told).toEqual([]);
   await stage.time.pass(600_000);
@@ -28,7 +28,7 @@ test('a radio that hears no member reports that once, until it hears one', async
       "no frames received for 60 s: check that other members are running and use the same channel, air rate and address",
     ]
   `);
-  stage.watch.heard();
+  stage.watch.begin();
   await stage.time.pass(60_000);
   expect(stage.told).toHaveLength(2);
 });

@@ -1,7 +1,7 @@
 /** An IP network and a name server in virtual time, for the members of a `VirtualSwarm`. */
 
+import type { UdpPlatform } from '../../../../firmware/radio/transport.ts';
 import type { UdpAddress } from '../../../../firmware/radio/udp/address.ts';
-import type { UdpPlatform } from '../../../../firmware/radio/udp/platform.ts';
 import type { UdpSocketOptions } from '../../../../firmware/radio/udp/sockets.ts';
 import { RandomStream } from '../../../../sim/world/random-stream.ts';
 import { SEED } from '../../../support/seed.ts';

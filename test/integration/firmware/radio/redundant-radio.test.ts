@@ -9,7 +9,7 @@ import { systemPlatform } from '../../../../firmware/member/platform.ts';
 import { publishPacket } from '../../../../firmware/mqtt/packets.ts';
 import { realTimeline } from '../../../../firmware/platform/timeline.ts';
 import { loadRadio } from '../../../../firmware/radio/open-radio.ts';
-import type { UdpPlatform } from '../../../../firmware/radio/udp/platform.ts';
+import type { UdpPlatform } from '../../../../firmware/radio/transport.ts';
 import { NO_CREDENTIALS } from '../../../../firmware/settings/broker-url.ts';
 import type { LinkConfig } from '../../../../firmware/settings/swarm-config.ts';
 import { type Air, allUp, radioContract, stationOn } from '../../../contracts/radio.ts';

@@ -1,13 +1,20 @@
-/** The file ID.battery. A robot can relearn all of it, so no problem with it stops the member. */
+/**
+ * What a robot learns about its battery (ID.battery), and a member about its links (ID.links). Both can
+ * be relearned, so no problem with these files stops the member.
+ */
 
 import { statSync } from 'node:fs';
 import { errorMessage } from '../../src/common/format.ts';
 import { isSimulated, type Learned } from '../../src/roles/index.ts';
 import { decodeLearned, encodeLearned } from '../../src/runtime/battery-file.ts';
 import { nodeCrypto } from '../platform/crypto.ts';
+import { attempt } from '../platform/errors.ts';
 import type { Log } from '../platform/log.ts';
 import { systemTimers } from '../platform/timer.ts';
+import type { LinkMemory } from '../radio/link-watch.ts';
 import { type FileStore, type FileStoreOptions, openFileStore } from '../store/file-store.ts';
+
+type Where = Omit<FileStoreOptions, 'onError'>;
 
 export interface BatteryMemory {
   /** Undefined if the file is missing or unusable. */
@@ -25,13 +32,12 @@ const LOOKS_REAL_POINT_MS = 1000;
 
 /** Only `board: virtual` (`isVirtual`) saves and loads simulated rates. */
 export function openBatteryMemory(
-  where: Omit<FileStoreOptions, 'kind' | 'onError'>,
+  where: Where,
   log: Pick<Log, 'warn'>,
   { isVirtual }: { readonly isVirtual: boolean },
 ): BatteryMemory {
-  const onError = (message: string | null) => message !== null && log.warn(message);
   const isIntact = (bytes: Uint8Array) => typeof decodeLearned(nodeCrypto, bytes) === 'object';
-  const store = openFileStore({ ...where, kind: 'battery', isIntact, onError });
+  const store = openStore({ ...where, kind: 'battery', isIntact }, log);
   const fits = (learned: Learned): boolean => isVirtual || !isSimulated(learned);
   const found = load(store);
   const loaded = typeof found === 'object' && !fits(found) ? 'its rates were simulated' : found;
@@ -42,8 +48,7 @@ export function openBatteryMemory(
   let pause: unknown = null;
   const flush = (): void => {
     pause = unsaved && timers.setTimeout(flush, MIN_INTERVAL_MS);
-    // The store reports a failed save itself, and retries it.
-    if (unsaved) store.save(encodeLearned(nodeCrypto, unsaved)).then(undefined, () => {});
+    if (unsaved) void store.save(encodeLearned(nodeCrypto, unsaved));
     unsaved = null;
   };
   return {
@@ -76,4 +81,28 @@ function load(store: FileStore): Learned | string | undefined {
   } catch (error) {
     return errorMessage(error);
   }
+}
+
+/** The file ID.links has one path per line. A damaged line matches no path. */
+export function openLinkMemory(
+  where: Where,
+  log: Pick<Log, 'warn'>,
+): LinkMemory & Pick<FileStore, 'close'> {
+  const store = openStore({ ...where, kind: 'links' }, log);
+  let saved = Buffer.from(attempt(() => store.load()) ?? []).toString();
+  return {
+    paths: saved.split('\n'),
+    save(paths) {
+      const text = paths.map((path) => `${path}\n`).join('');
+      if (text !== saved) void store.save(Buffer.from(text));
+      saved = text;
+    },
+    close: () => store.close(),
+  };
+}
+
+/** A failed save is no error for its caller, because the store reports it and retries. */
+function openStore(where: Where, log: Pick<Log, 'warn'>): FileStore {
+  const store = openFileStore({ ...where, onError: (text) => text !== null && log.warn(text) });
+  return { ...store, save: (bytes) => store.save(bytes).then(undefined, () => {}) };
 }
