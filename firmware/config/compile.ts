@@ -5,19 +5,15 @@ import { dirname, join } from 'node:path';
 import { configError } from '../settings/config-error.ts';
 import { isShippedBoard } from '../settings/default-boards.ts';
 import { isWired } from '../settings/swarm-config.ts';
-import { compiledText, type HashedFile, hashOfFile } from './compiled.ts';
+import { type CompiledScope, compiledText, type HashedFile, hashOfFile } from './compiled.ts';
 import { loadSwarm } from './load.ts';
 import { MEMBERS_LOCK } from './members-lock.ts';
 
-interface CompileRequest {
+interface CompileRequest extends CompiledScope {
   /** The current path of the swarm file. */
   readonly path: string;
   /** Its path when a member starts with it. The files that it names move with it. */
   readonly at: string;
-  /** The values of --set. */
-  readonly set: readonly string[];
-  /** ID of the release that will use it. */
-  readonly release: string;
 }
 
 /**

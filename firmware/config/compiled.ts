@@ -26,7 +26,7 @@ export interface HashedFile {
 }
 
 /** What must match, besides the input files, for a compiled configuration to be used. */
-interface CompiledScope {
+export interface CompiledScope {
   /** ID of the release that will use it. */
   readonly release: string;
   /** The values of --set. */

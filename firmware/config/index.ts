@@ -5,7 +5,6 @@
 
 export { shownPath } from '../platform/command-line.ts';
 export { udpAddressesOf } from '../radio/udp/validation.ts';
-export { boardOf, membersOnBoard, PADS_VARIABLE, padsHostedBy } from '../settings/board-of.ts';
 export { configError, problemText } from '../settings/config-error.ts';
 export { type BoardRole, isShippedBoard, shippedBoardFile } from '../settings/default-boards.ts';
 export {
@@ -67,12 +66,16 @@ export {
   asListed,
   type BatterySetting,
   type BoardConfig,
+  boardOf,
   type ChargingConfig,
   isWired,
   type LinkConfig,
+  membersOnBoard,
   type NotifyTarget,
+  PADS_VARIABLE,
   type PlugBoardConfig,
   type ProgramBoardConfig,
+  padsHostedBy,
   type SocketBoardConfig,
   type SwarmConfig,
   serialLink,

@@ -51,13 +51,9 @@ import { chargingWarnings } from './validate-charging.ts';
 import { validateIdenticalRobotLinks } from './validate-radio.ts';
 import { misleadingValues, pastedSecrets, warningsIn } from './warnings.ts';
 import { deployedIds, type NumberOptions, zoneNumbers } from './zone-numbers.ts';
-import { readZone, readZones } from './zones.ts';
+import { readZone, readZones, type ZoneChoice } from './zones.ts';
 
-export interface LoadOptions extends NumberOptions {
-  /** Used instead of the file's content. */
-  readonly text?: string | undefined;
-  /** The values of --set: `path=value`. */
-  readonly set?: readonly string[] | undefined;
+export interface LoadOptions extends NumberOptions, Omit<ZoneChoice, 'isWhole'> {
   /** Supplies ROOST_STATE and ROOST_KEY. Defaults to the environment of the process. */
   readonly env?: NodeJS.ProcessEnv | undefined;
   /**
@@ -65,10 +61,6 @@ export interface LoadOptions extends NumberOptions {
    * from there.
    */
   readonly at?: string | undefined;
-  /** In a file with several zones, selects the zone of this member. */
-  readonly member?: string | undefined;
-  /** In a file with several zones, selects this zone. */
-  readonly zone?: string | undefined;
 }
 
 /**

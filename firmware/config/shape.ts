@@ -7,7 +7,7 @@
 
 import * as z from 'zod';
 import { MAX_PROBLEMS } from '../settings/config-error.ts';
-import type { Finding } from '../settings/finding.ts';
+import { type Finding, hasSmallUnit, readingsOf } from '../settings/finding.ts';
 import { nearest, suggestion } from '../settings/nearest.ts';
 import {
   describe,
@@ -19,7 +19,6 @@ import {
   valueAt,
   withoutSecrets,
 } from '../settings/path.ts';
-import { hasSmallUnit, readingsOf } from '../settings/written-number.ts';
 import { timeHint } from './charging-entry.ts';
 import { swarmSchema, type WrittenSwarm } from './schema.ts';
 

@@ -1,9 +1,8 @@
 /** The key `ssh` of the swarm file and of its members: where the tools log in to the boards. */
 
 import * as z from 'zod';
-import { boardOf } from '../settings/board-of.ts';
 import { optional } from '../settings/schema-kit.ts';
-import type { SwarmConfig } from '../settings/swarm-config.ts';
+import { boardOf, type SwarmConfig } from '../settings/swarm-config.ts';
 
 const PLAIN = /^(?:([A-Za-z0-9_][\w.-]*)@)?([A-Za-z0-9_[][\w.:%\]-]*)$/;
 const URL_FORM = /^ssh:\/\/(?:([A-Za-z0-9_][\w.-]*)@)?([A-Za-z0-9_[][\w.%:\]-]*?)(?::\d+)?\/?$/;

@@ -6,12 +6,17 @@ import { resolve } from 'node:path';
 import { listedRobots } from '../../src/protocol/index.ts';
 import { BODIES } from '../body/bodies.ts';
 import { mayHaveRawPassword } from '../settings/broker-url.ts';
-import { type Finding, type Setting, typedValue } from '../settings/finding.ts';
+import {
+  type Finding,
+  hasSmallUnit,
+  type Setting,
+  thousandsDotHint,
+  typedValue,
+} from '../settings/finding.ts';
 import { HOME, looksLikeKey, type Path, pathText, valueAt } from '../settings/path.ts';
 import type { Source } from '../settings/source.ts';
 import type { BoardConfig, SwarmConfig } from '../settings/swarm-config.ts';
 import { membersOf } from '../settings/written-members.ts';
-import { hasSmallUnit, thousandsDotHint } from '../settings/written-number.ts';
 import { brokerUrlPaths } from './broker-entry.ts';
 import { type Locations, matches } from './locations.ts';
 import { radioPathsIn, transportWarnings } from './radio-entry.ts';

@@ -22,7 +22,7 @@ import { expandIds } from './id-range.ts';
 import { withListedRobots } from './identical-robots.ts';
 import { withoutZone, zoneIn } from './zone-setting.ts';
 
-interface ZoneChoice {
+export interface ZoneChoice {
   /** Used instead of the file's content. */
   readonly text?: string | undefined;
   /** The values of --set. `zone=east` among them selects a zone. */

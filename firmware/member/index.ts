@@ -7,10 +7,10 @@ export { storedStates } from '../config/stored-numbering.ts';
 export { zoneIn } from '../config/zone-setting.ts';
 export { shownPath } from '../platform/command-line.ts';
 export { openNotifier } from '../service/notify.ts';
-export { PADS_VARIABLE, padsHostedBy } from '../settings/board-of.ts';
 export { configError } from '../settings/config-error.ts';
 export { checkScope, type KeyScope, loadKeyFile } from '../settings/key.ts';
 export { IDENTICAL_ID } from '../settings/shared-id.ts';
+export { PADS_VARIABLE, padsHostedBy } from '../settings/swarm-config.ts';
 export { acquireIdentity, IdentityTaken } from '../store/identity-lock.ts';
 export { loadIntegrations } from '../telemetry/integrations.ts';
 export {

@@ -12,44 +12,36 @@ interface MemberEventsOptions extends Pick<ResourceOptions, 'config' | 'self' | 
   readonly traceFrames: boolean;
 }
 
-export class MemberEvents {
-  private readonly options: MemberEventsOptions;
-  private readonly telemetry: MemberTelemetry;
-  private readonly eventLog: EventLog;
-  private readonly alarmLimit = new AlarmLimit();
-  /** The number of events traced so far. */
-  private events = 0;
-
-  constructor(options: MemberEventsOptions, telemetry: MemberTelemetry) {
-    this.options = options;
-    this.telemetry = telemetry;
-    this.eventLog = new EventLog(options.log, options.config.roster);
-  }
-
-  take(event: TraceEvent, boot: number): void {
-    const { config, log, traceFrames } = this.options;
-    const { platform, trace, service } = this.options.resources;
-    const { clock, wallMs } = platform;
-    const isLimited = event.event === 'alarm' && !this.alarmLimit.allows(event, clock.nowMs(), log);
-    if (isLimited) this.telemetry.changed();
+/** Returns the function that takes each event, with the boot number of the member. */
+export function eventSink(
+  { config, self, log, traceFrames, resources }: MemberEventsOptions,
+  telemetry: MemberTelemetry,
+): (event: TraceEvent, boot: number) => void {
+  const { platform, trace, service } = resources;
+  const { clock, wallMs } = platform;
+  const eventLog = new EventLog(log, config.roster);
+  const alarmLimit = new AlarmLimit();
+  let seq = 0;
+  return (event, boot) => {
+    const isLimited = event.event === 'alarm' && !alarmLimit.allows(event, clock.nowMs(), log);
+    if (isLimited) telemetry.changed();
     // A skipped number would count as a lost event, but a replay needs every event in the trace.
     if (isLimited && !traceFrames) return;
-    this.events += 1;
+    seq += 1;
     const mono = clock.monoMs();
     const sleptMs = clock.nowMs() - mono;
-    const stamp = { t: wallMs(), mono, boot, seq: this.events };
-    const { roster } = config;
-    const record = traceRecord(roster, this.options.self, event, stamp, (atMs) => atMs - sleptMs);
+    const stamp = { t: wallMs(), mono, boot, seq };
+    const record = traceRecord(config.roster, self, event, stamp, (atMs) => atMs - sleptMs);
     trace?.write(record);
     if (isLimited || isRecord(event.event)) return;
-    this.eventLog.take(record);
-    this.telemetry.note(record);
+    eventLog.take(record);
+    telemetry.note(record);
     if (event.event === 'alarm') service.alarmRaised(event);
     // The others may remember a different disk because this is another member's number.
     const hint = event.event === 'alarm' && event.code === 'state-lost' && missingLockHint(config);
     if (hint) log.warn(hint);
     service.changed();
-  }
+  };
 }
 
 const BURST = 10;

@@ -1,23 +1,19 @@
 /** The numbering that a running member reports and records, which follows the state that it saves. */
 
 import { errorMessage } from '../../src/common/format.ts';
-import { type Durable, type MemberIndex, memberId } from '../../src/protocol/index.ts';
+import { type Durable, memberId } from '../../src/protocol/index.ts';
 import type { StateStore } from '../../src/runtime/durable-file.ts';
 import type { KeyRing } from '../../src/wire/keyring.ts';
 import { lockKey, originOf, readLocks, saveLock, zoneLocks } from '../config/members-lock.ts';
 import { storedNumbering, withListedMembers } from '../config/stored-numbering.ts';
-import type { Log } from '../platform/log.ts';
 import { isCompatible, numberingOf } from '../settings/numbering.ts';
 import type { SwarmConfig } from '../settings/swarm-config.ts';
 import { systemDisk } from '../store/disk.ts';
 import type { NumberingReport, NumberingSource } from '../telemetry/numbering-report.ts';
-import type { MemberResources } from './resources.ts';
+import type { MemberResources, ResourceOptions } from './resources.ts';
 
-interface MemberNumberingOptions {
-  readonly config: SwarmConfig;
-  readonly self: MemberIndex;
+interface MemberNumberingOptions extends Pick<ResourceOptions, 'config' | 'self' | 'log'> {
   readonly resources: MemberResources;
-  readonly log: Log;
 }
 
 export class MemberNumbering implements NumberingSource {

@@ -1,7 +1,7 @@
 /** Composes the state that a member publishes, and passes it and the member's events to its telemetry. */
 
 import { isRobot, type MemberIndex, memberId } from '../../src/protocol/index.ts';
-import { type LinkStatus, type MemberHealth, stateFields } from '../../src/runtime/member-state.ts';
+import { stateFields } from '../../src/runtime/member-state.ts';
 import { PROGRAM_CODES, type ProgramError, type Software } from '../../src/runtime/software.ts';
 import type { TraceRecord } from '../../src/runtime/trace.ts';
 import type { KeyRing } from '../../src/wire/keyring.ts';
@@ -15,6 +15,7 @@ import { connectsToTelemetry, type SwarmConfig } from '../settings/swarm-config.
 import { Admissions } from '../telemetry/admissions.ts';
 import { describeCommand } from '../telemetry/command.ts';
 import type { TelemetryExtension } from '../telemetry/extension.ts';
+import type { MetricsOptions } from '../telemetry/metrics.ts';
 import { NumberingPublisher, type NumberingSource } from '../telemetry/numbering-report.ts';
 import {
   type ExtendedTelemetry,
@@ -31,7 +32,7 @@ import { updateListener } from '../update/listener.ts';
 import { readDeployment } from './deployment.ts';
 import type { Settings } from './member-settings.ts';
 
-interface MemberTelemetryOptions extends LocalMember {
+interface MemberTelemetryOptions extends LocalMember, Pick<MetricsOptions, 'health' | 'links'> {
   readonly config: SwarmConfig;
   readonly integrations: readonly Integration[];
   /** The version of Roost. */
@@ -49,10 +50,6 @@ interface MemberTelemetryOptions extends LocalMember {
   readonly output?: OutputBuffer | null;
   /** Absent for identical robots, whose numbers never change. */
   readonly numbering?: NumberingSource;
-  /** Returns the current communication health. */
-  readonly health: () => MemberHealth;
-  /** Returns the status of each link. Absent if there is only one. */
-  readonly links?: (() => readonly LinkStatus[]) | undefined;
 }
 
 /** Changes within this time are published together. */

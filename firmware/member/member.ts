@@ -31,7 +31,7 @@ import type { ListenAddress, Metrics, MetricsOptions } from '../telemetry/metric
 import type { Integration } from '../telemetry/open-telemetry.ts';
 import { successorKeepsCharge } from '../update/flashed.ts';
 import { withLevels } from '../update/live-settings.ts';
-import { MemberEvents } from './member-events.ts';
+import { eventSink } from './member-events.ts';
 import { MemberNumbering } from './member-numbering.ts';
 import { MemberRadio } from './member-radio.ts';
 import { MemberTelemetry } from './member-telemetry.ts';
@@ -142,7 +142,7 @@ class MemberProcess implements RunningMember, ResourceListener {
   private readonly driver: Driver;
   private readonly commands: Commands;
   private readonly telemetry: MemberTelemetry;
-  private readonly events: MemberEvents;
+  private readonly takeEvent: ReturnType<typeof eventSink>;
   private metrics: Metrics | null = null;
   private readonly metricsOpen: Promise<void> | null;
   /** The longest time that the body needs to clear a pad. */
@@ -172,7 +172,7 @@ class MemberProcess implements RunningMember, ResourceListener {
     this.driver = this.createDriver(incarnation);
     this.commands = this.createCommands();
     this.telemetry = this.openTelemetry();
-    this.events = new MemberEvents(options, this.telemetry);
+    this.takeEvent = eventSink(options, this.telemetry);
     this.metricsOpen = options.metrics ? this.openMetrics(options.metrics) : null;
 
     resources.settings.onChange(() => this.onSettingsChange());
@@ -361,7 +361,7 @@ class MemberProcess implements RunningMember, ResourceListener {
   }
 
   private onEvent(event: TraceEvent): void {
-    this.events.take(event, this.driver.bootNumber);
+    this.takeEvent(event, this.driver.bootNumber);
   }
 
   private onFrame(frame: Uint8Array): void {

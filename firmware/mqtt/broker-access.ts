@@ -5,12 +5,14 @@
  * its credentials once, for all its connections.
  */
 
+import { X509Certificate } from 'node:crypto';
 import { shownPath } from '../platform/command-line.ts';
 import { type BrokerCredentials, NO_CREDENTIALS } from '../settings/broker-url.ts';
-import { configError } from '../settings/config-error.ts';
+import { ConfigError, configError } from '../settings/config-error.ts';
 import { readSecret } from '../settings/key.ts';
 import { connectsToTelemetry, type SwarmConfig } from '../settings/swarm-config.ts';
-import { textOf } from '../settings/text/read-file.ts';
+import { decodeText } from '../settings/text/decode.ts';
+import { MAX_CERTIFICATES_BYTES, readBytes, textOf } from '../settings/text/read-file.ts';
 
 export { type BrokerCredentials, NO_CREDENTIALS };
 
@@ -76,4 +78,27 @@ function readPassword(path: string): string {
     refuse('the password file is too long or has more than one line');
   }
   return text;
+}
+
+const CA_HINT = "copy the broker's ca.crt to that path, or fix broker.caFile";
+const CA_HINTS = { what: 'the CA certificate', missing: CA_HINT, folder: CA_HINT };
+
+/**
+ * Returns the certificate of the CA, an error message, or null if no file is configured.
+ *
+ * The file is read at each connect, because a member outlives its certificates and renewal only
+ * copies a file. TLS accepts any bytes as a CA list and fails later with an unhelpful error, so the
+ * file is validated here.
+ */
+export function readAuthority(caFile: string | null): Buffer | string | null {
+  if (caFile === null) return null;
+  try {
+    const { bytes } = readBytes(caFile, MAX_CERTIFICATES_BYTES, CA_HINTS);
+    const certificate = Buffer.from(decodeText(bytes));
+    new X509Certificate(certificate);
+    return certificate;
+  } catch (error) {
+    if (error instanceof ConfigError) return error.message;
+    return `${shownPath(caFile)} is not a valid CA certificate; ${CA_HINT}`;
+  }
 }

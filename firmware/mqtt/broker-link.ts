@@ -7,6 +7,7 @@
  */
 
 import { randomBytes } from 'node:crypto';
+import { within } from '../platform/timer.ts';
 import {
   type BrokerAddress,
   type BrokerCredentials,
@@ -14,7 +15,7 @@ import {
   NO_CREDENTIALS,
   parseBrokerUrl,
 } from '../settings/broker-url.ts';
-import { readAuthority } from './authority.ts';
+import { readAuthority } from './broker-access.ts';
 import { describeBrokerError, isBrokerBusy, isCloseByPeer } from './broker-errors.ts';
 import { DropDetector } from './drop-detector.ts';
 import {
@@ -51,6 +52,7 @@ export interface Will {
 export type DownCode = 'busy';
 
 export interface BrokerLinkOptions {
+  /** mqtt:, mqtts:, ws: or wss:, optionally with a user and a password. */
   readonly url: string;
   /** Overrides the user and password in the URL. Without either, the client is anonymous. */
   readonly credentials?: BrokerCredentials | undefined;
@@ -209,7 +211,9 @@ class ReconnectingLink implements BrokerLink {
     last.drops?.stop();
     last.subscriber.stop();
     last.outbox.flush();
-    if (last.upSinceMs !== null) await leave(last, Math.max(LEAVE_MS, 1.5 * this.roundTripMs));
+    const leaveMs = Math.max(LEAVE_MS, 1.5 * this.roundTripMs);
+    if (last.upSinceMs !== null)
+      await within(new Promise((done) => last.client.end(false, done)), leaveMs);
     last.over = true;
     last.reset();
   }
@@ -397,16 +401,6 @@ function sameIdentity(broker: string): string {
     'Check that no other process is running as this member, ' +
     'and remove use_username_as_clientid from mosquitto.conf if it is set'
   );
-}
-
-function leave({ client }: Connection, timeoutMs: number): Promise<void> {
-  return new Promise((resolve) => {
-    const timer = setTimeout(resolve, timeoutMs);
-    client.end(false, () => {
-      clearTimeout(timer);
-      resolve();
-    });
-  });
 }
 
 /** A Buffer's slice() shares memory and a Uint8Array's copies; receivers expect the latter. */

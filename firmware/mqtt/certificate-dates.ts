@@ -4,7 +4,7 @@ import { X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
 import type { DetailedPeerCertificate } from 'node:tls';
 import { isSecure, parseBrokerUrl } from '../settings/broker-url.ts';
-import { readAuthority } from './authority.ts';
+import { readAuthority } from './broker-access.ts';
 import { tlsOpener } from './open-client.ts';
 import { connectTcp, MAX_HANDSHAKE_MS } from './tcp.ts';
 

@@ -39,7 +39,7 @@ export interface ClientConnection {
 
 /** The client's credentials, and the CA that it trusts. */
 interface ClientAccess extends Pick<BrokerCredentials, 'user' | 'password'> {
-  /** The only CA to trust (authority.ts). Null means the system's CAs. */
+  /** The only CA to trust (broker-access.ts). Null means the system's CAs. */
   readonly ca: Buffer | null;
 }
 

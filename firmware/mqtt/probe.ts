@@ -6,7 +6,7 @@
 import { randomBytes } from 'node:crypto';
 import type { IClientOptions } from 'mqtt';
 import { type BrokerCredentials, isSecure, parseBrokerUrl } from '../settings/broker-url.ts';
-import { readAuthority } from './authority.ts';
+import { readAuthority } from './broker-access.ts';
 import { describeBrokerError } from './broker-errors.ts';
 import { type ClientConnection, type ClientOptions, clientOpener } from './open-client.ts';
 import { publishPacket, requestSubscription } from './packets.ts';

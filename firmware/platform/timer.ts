@@ -36,6 +36,15 @@ export function startInterval(timers: Timers, callback: () => void, everyMs: num
   return () => timers.clearTimeout(timer);
 }
 
+/** The result, or null after the time. Until then, the timer keeps the process alive. */
+export function within<T>(result: Promise<T>, ms: number): Promise<T | null> {
+  let timer: NodeJS.Timeout;
+  const timeout = new Promise<null>((resolve) => {
+    timer = setTimeout(resolve, ms, null);
+  });
+  return Promise.race([result, timeout]).finally(() => clearTimeout(timer));
+}
+
 interface ClockTimer extends Timer {
   /** Cancels the timer. */
   close(): void;

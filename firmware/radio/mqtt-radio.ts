@@ -7,9 +7,13 @@
  */
 
 import type { Radio, RadioListener } from '../../src/runtime/ports.ts';
-import { type LinkTiming, type OpenLink, openBrokerLink } from '../mqtt/broker-link.ts';
+import {
+  type BrokerLinkOptions,
+  type LinkTiming,
+  type OpenLink,
+  openBrokerLink,
+} from '../mqtt/broker-link.ts';
 import { Refusals } from '../mqtt/refusals.ts';
-import type { BrokerCredentials } from '../settings/broker-url.ts';
 
 /** No frame on any radio is longer (docs: byte streams). */
 export const MQTT_MTU_BYTES = 260;
@@ -20,11 +24,7 @@ const KEEPALIVE_SECONDS = 5;
 /** Charging depends on frames, so those that the broker seemed to refuse are soon tried again. */
 const MAX_WITHHOLD_MS = 30_000;
 
-export interface MqttRadioOptions {
-  /** mqtt:, mqtts:, ws: or wss:, optionally with a user and a password. */
-  readonly url: string;
-  /** Overrides the user and password in the URL. */
-  readonly credentials?: BrokerCredentials | undefined;
+export interface MqttRadioOptions extends Pick<BrokerLinkOptions, 'url' | 'credentials'> {
   /** roost/<swarm>/radio/<zone> */
   readonly topic: string;
   readonly listener: RadioListener;

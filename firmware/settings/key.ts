@@ -25,10 +25,9 @@ import { quoted, shownPath } from '../platform/command-line.ts';
 import { nodeCrypto } from '../platform/crypto.ts';
 import { attempt } from '../platform/errors.ts';
 import { flushFolder } from '../store/disk.ts';
-import { boardOf } from './board-of.ts';
 import { configError } from './config-error.ts';
 import { KEY_TEXT_START, type KeyFile, parseKeyFile } from './key-text.ts';
-import type { KeyConfig, SwarmConfig } from './swarm-config.ts';
+import { boardOf, type KeyConfig, type SwarmConfig } from './swarm-config.ts';
 import { decodeText, oddCharacters } from './text/decode.ts';
 import { type FileHints, MAX_SECRET_BYTES, readBytes } from './text/read-file.ts';
 

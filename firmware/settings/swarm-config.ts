@@ -219,7 +219,7 @@ export interface SwarmConfig {
   readonly key: KeyConfig;
   /** The SSH addresses of the members that have one. Absent if none has. */
   readonly ssh?: readonly (readonly [id: string, address: string])[];
-  /** Absent if each member has its own board. Ask `boardOf` (board-of.ts). */
+  /** Absent if each member has its own board. Ask `boardOf`. */
   readonly hostedPads?: HostedPads;
   /** The member whose board runs the broker and the monitor. It may be in another zone. */
   readonly hub?: string;
@@ -309,4 +309,28 @@ interface RobotChargingConfig
   readonly id: string;
   /** The ids of the pads that the robot fits. Absent means all. */
   readonly pads?: readonly string[] | undefined;
+}
+
+/** In `member.env`: the pads that the service runs besides `ROOST_ID`, separated by commas. */
+export const PADS_VARIABLE = 'ROOST_PADS';
+
+type Hosting = Pick<SwarmConfig, 'hostedPads'>;
+
+/**
+ * A board is named after the member that its service starts. That is the member itself, unless it is
+ * an unwired pad that shares another member's computer.
+ */
+export function boardOf({ hostedPads }: Hosting, id: string): string {
+  return hostedPads?.find(([pad]) => pad === id)?.[1] ?? id;
+}
+
+/** The pads that this member's board runs besides the member itself. */
+export function padsHostedBy({ hostedPads = [] }: Hosting, id: string): string[] {
+  return hostedPads.flatMap(([pad, host]) => (host === id ? pad : []));
+}
+
+/** All members on the board that runs `id`, beginning with the board's own. */
+export function membersOnBoard(config: Hosting, id: string): string[] {
+  const host = boardOf(config, id);
+  return [host, ...padsHostedBy(config, host)];
 }

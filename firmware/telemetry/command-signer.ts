@@ -89,7 +89,7 @@ export function commandSigner(
 export function zonesOfMembers(zones: readonly SwarmConfig[]): Map<string, SwarmConfig[]> {
   const byMember = new Map<string, SwarmConfig[]>();
   for (const zone of zones)
-    for (const id of memberIds(zone.roster)) byMember.set(id, [...(byMember.get(id) ?? []), zone]);
+    for (const id of memberIds(zone.roster)) byMember.getOrInsert(id, []).push(zone);
   return byMember;
 }
 

@@ -1,8 +1,7 @@
 /** Dispatches commands from any source to a member's role. Each is answered exactly once. */
 
-import type { PadIndex, Roster } from '../../src/protocol/index.ts';
-import type { RoleInput } from '../../src/roles/index.ts';
-import { ORDER_NAMES, ORDERS, PAD_ORDERS } from '../../src/roles/index.ts';
+import type { Roster } from '../../src/protocol/index.ts';
+import { ORDER_NAMES, ORDERS, PAD_ORDERS, type RoleInput } from '../../src/roles/index.ts';
 import type { Command } from './command.ts';
 import { MEMBER_FORM, memberOrderOf } from './member-order.ts';
 
@@ -71,7 +70,7 @@ export class Commands {
   /** Executes an order. `done` is called once, with null or an error message. */
   run(command: BareCommand, done: (error: string | null) => void): void {
     const { verb, pad, change, zone, moved, charge } = command;
-    const index = pad === null ? null : this.padOf(pad);
+    const index = pad === null ? null : this.roster.pads.findIndex(({ id }) => id === pad);
     if (index === -1) {
       const pads = this.roster.pads.map(({ id }) => id).join(', ');
       done(`unknown pad ${pad}; use one of ${pads}`);
@@ -117,9 +116,5 @@ export class Commands {
     const why = await this.ports.prepareTravel(zone);
     done(why);
     if (why === null) this.ports.end({ how: 'travel', zone });
-  }
-
-  private padOf(id: string): PadIndex | -1 {
-    return this.roster.pads.findIndex((pad) => pad.id === id);
   }
 }

@@ -10,7 +10,7 @@ export { commandSigner } from './command-signer.ts';
 export { mustBeSigned } from './command-verifier.ts';
 export { gatewayTimes } from './gateway/gateway-times.ts';
 export { homeAssistantAnnouncer } from './home-assistant/announcer.ts';
-export { type Discovery, discoveryOf, discoveryTopic } from './home-assistant/discovery.ts';
+export { discoveryOf, discoveryTopic } from './home-assistant/discovery.ts';
 export { buttonCommands } from './home-assistant/entities.ts';
 export {
   PROBLEM_REFRESH_MS,

@@ -30,20 +30,8 @@ function changeIn(text: string): MemberOrder | null {
   if (!NAME_PATTERN.test(id) || !rest.every((word) => /^\d{1,15}$/.test(word))) return null;
   const numbers = rest.map(Number);
   const [first = 0, second = 0] = numbers;
-  switch (`${how} ${numbers.length}`) {
-    case 'add 2':
-      return { how: 'add', id, place: first, rank: second };
-    case 'remove 0':
-      return { how: 'remove', id };
-    case 'replace 0':
-      return { how: 'replace', id };
-    case 'probe 0':
-      return { how: 'probe', id };
-    case 'join 0':
-      return { how: 'join', id };
-    case 'rank 1':
-      return { how: 'rank', id, rank: first };
-    default:
-      return null;
-  }
+  if (how === 'add' && numbers.length === 2) return { how, id, place: first, rank: second };
+  if (how === 'rank' && numbers.length === 1) return { how, id, rank: first };
+  const isPlain = how === 'remove' || how === 'replace' || how === 'probe' || how === 'join';
+  return isPlain && numbers.length === 0 ? { how, id } : null;
 }

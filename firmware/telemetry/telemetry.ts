@@ -8,20 +8,13 @@
 
 import { errorMessage } from '../../src/common/format.ts';
 import type { Random } from '../../src/runtime/ports.ts';
-import type { BrokerCredentials } from '../mqtt/broker-access.ts';
 import type { BrokerLink, LinkTiming, OpenLink } from '../mqtt/broker-link.ts';
-import {
-  type BrokerUrls,
-  type ClusterLinkOptions,
-  isCluster,
-  openClusterLink,
-} from '../mqtt/cluster-link.ts';
-import type { Timers } from '../platform/timer.ts';
-import { startInterval, systemTimers } from '../platform/timer.ts';
+import { type ClusterLinkOptions, isCluster, openClusterLink } from '../mqtt/cluster-link.ts';
+import { startInterval, systemTimers, type Timers } from '../platform/timer.ts';
 import { type Command, type CommandOutcome, parseCommand, replyOf } from './command.ts';
 import type { Publish, TelemetryExtension } from './extension.ts';
 import { STATE_REFRESH_MS, StatePublisher } from './state-publisher.ts';
-import { memberTopic } from './topics.ts';
+import { memberTopic, type TopicOwner } from './topics.ts';
 
 export interface TelemetryPlatform {
   /** Milliseconds since 1970. */
@@ -32,16 +25,9 @@ export interface TelemetryPlatform {
   readonly openLink: OpenLink;
 }
 
-export interface TelemetryOptions {
-  /** mqtt:, mqtts:, ws: or wss:, with a user and a password if the broker wants them. */
-  readonly url: BrokerUrls;
-  /** Overrides the user and password in the URL. */
-  readonly credentials?: BrokerCredentials | undefined;
-  /** From `newProbeTopic`. With it, the link detects a broker that drops messages silently. */
-  readonly probeTopic?: string | undefined;
-  readonly swarm: string;
-  readonly kind: 'robots' | 'pads';
-  readonly id: string;
+export interface TelemetryOptions
+  extends TopicOwner,
+    Pick<ClusterLinkOptions, 'url' | 'credentials' | 'probeTopic'> {
   /** A throw or a rejection is answered as an error. */
   onCommand(command: Command): CommandOutcome | Promise<CommandOutcome>;
   /** Clocks and ages to add to a state when it is sent. They do not count as a change. */

@@ -9,8 +9,17 @@ import { isMapping } from '../../settings/path.ts';
 import { described, optional, reject } from '../../settings/schema-kit.ts';
 import type { LinkConfigs } from '../../settings/swarm-config.ts';
 import type { TransportSettings } from '../transport.ts';
-import type { Setting, Settings, Limit, ModuleKind, PortConfig, PortFile } from './module-kind.ts';
-import { defaultTimingOf, isTransparent, MODULE_NAMES, MODULES, type ModuleName, moduleOfFile, type SerialConfig, type ModuleSelector } from './modules.ts';
+import type { Limit, ModuleKind, PortConfig, PortFile, Setting, Settings } from './module-kind.ts';
+import {
+  defaultTimingOf,
+  isTransparent,
+  MODULE_NAMES,
+  MODULES,
+  type ModuleName,
+  type ModuleSelector,
+  moduleOfFile,
+  type SerialConfig,
+} from './modules.ts';
 
 const KINDS = Object.values(MODULES);
 
@@ -163,7 +172,6 @@ function validateSettings(file: SettingsFile): SettingIssue[] {
   }
   return [...found, ...validateLines(file, kind)];
 }
-
 
 function unknownSettingMessage(kind: ModuleKind<PortConfig>, key: string): string {
   const known = Object.keys(kind.settings);

@@ -8,6 +8,7 @@ import type { SerialPort } from 'serialport';
 import { allSent } from '../../../hardware/serial/all-sent.ts';
 import { openPort } from '../../../hardware/serial/open-port.ts';
 import { describePortError, unplugged } from '../../../hardware/serial/port-errors.ts';
+import { within } from '../../platform/timer.ts';
 import type { InputLine, OpenPort, OutputLine, Port, PortListener } from './port.ts';
 
 /** Only one frame is in flight at a time, so a backlog this large means that the port is stuck. */
@@ -86,11 +87,8 @@ class SystemPort implements Port {
     const wasOver = this.isOver;
     this.isOver = true;
     if (!stream.isOpen) return;
-    if (!wasOver) await sentOrStuck(stream);
-    await new Promise<void>((resolve) => {
-      if (stream.isOpen) stream.close(() => resolve());
-      else resolve();
-    });
+    if (!wasOver) await within(allSent(stream), DRAIN_MS);
+    if (stream.isOpen) await new Promise((resolve) => stream.close(resolve));
   }
 
   private handleFailure(error: unknown): void {
@@ -101,14 +99,4 @@ class SystemPort implements Port {
     if (text === '') listener.onGone(unplugged(path));
     else void describePortError(path, text).then((reason) => listener.onGone(reason));
   }
-}
-
-function sentOrStuck(stream: SerialPort): Promise<void> {
-  return new Promise((resolve) => {
-    const timer = setTimeout(resolve, DRAIN_MS);
-    void allSent(stream).then(() => {
-      clearTimeout(timer);
-      resolve();
-    });
-  });
 }

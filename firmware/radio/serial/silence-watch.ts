@@ -40,7 +40,6 @@ export class SilenceWatch {
     this.wait();
   }
 
-
   end(): void {
     this.sinceMs = null;
   }

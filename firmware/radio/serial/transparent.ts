@@ -129,7 +129,7 @@ function transparentSession({ config, setUp, port, timeline, events }: SessionOp
   const reader = new CobsReader();
   const echoes = new Echoes();
   const inbox = new Inbox(timeline);
-  const watch = new BaudWatch(timeline, events.onNotice);
+  const watch = baudWatch(timeline, events.onNotice);
   let stopPolling = (): void => {};
   let isReady = false;
   const onFrame = (frame: Uint8Array): void => {
@@ -139,7 +139,8 @@ function transparentSession({ config, setUp, port, timeline, events }: SessionOp
   };
   return {
     async ready() {
-      const error = (await setUp({ port, inbox, baud })) ?? (await (auxLine && checkAux(port, auxLine)));
+      const error =
+        (await setUp({ port, inbox, baud })) ?? (await (auxLine && checkAux(port, auxLine)));
       inbox.end();
       isReady = true;
       return error;
@@ -211,35 +212,28 @@ const NO_FRAMES = 'the radio is receiving data but no valid frames; check the ba
  * Warns when bytes keep arriving but contain no frame. Usually the port's baud rate differs from
  * the module's, or another system uses the channel.
  */
-class BaudWatch {
-  private readonly timeline: Timeline;
-  private readonly notify: (text: string) => void;
-  private bytes = 0;
-  private sinceMs = 0;
-  private lastMs = 0;
-  private hasWarned = false;
-
-  /** The callback is called at most once between two frames. */
-  constructor(timeline: Timeline, notify: (text: string) => void) {
-    this.timeline = timeline;
-    this.notify = notify;
-  }
-
-  countBytes(bytes: number): void {
-    const { nowMs } = this.timeline;
-    if (nowMs - this.lastMs > FORGET_MS) this.bytes = 0;
-    if (this.bytes === 0) this.sinceMs = nowMs;
-    this.lastMs = nowMs;
-    this.bytes += bytes;
-    if (this.hasWarned || this.bytes < ENOUGH_BYTES || nowMs - this.sinceMs < LONG_MS) return;
-    this.hasWarned = true;
-    this.notify(NO_FRAMES);
-  }
-
-  frame(): void {
-    this.bytes = 0;
-    this.hasWarned = false;
-  }
+function baudWatch(timeline: Timeline, notify: (text: string) => void) {
+  let bytes = 0;
+  let sinceMs = 0;
+  let lastMs = 0;
+  /** There is at most one warning between two frames. */
+  let hasWarned = false;
+  return {
+    countBytes(count: number): void {
+      const { nowMs } = timeline;
+      if (nowMs - lastMs > FORGET_MS) bytes = 0;
+      if (bytes === 0) sinceMs = nowMs;
+      lastMs = nowMs;
+      bytes += count;
+      if (hasWarned || bytes < ENOUGH_BYTES || nowMs - sinceMs < LONG_MS) return;
+      hasWarned = true;
+      notify(NO_FRAMES);
+    },
+    frame(): void {
+      bytes = 0;
+      hasWarned = false;
+    },
+  };
 }
 
 /** An echo comes within a frame or two. */

@@ -2,10 +2,10 @@
 
 import { bracketed } from '../../../src/common/format.ts';
 import { isPassive, NAME_PATTERN } from '../../../src/protocol/index.ts';
-import { boardOf } from '../../settings/board-of.ts';
 import type { Finding } from '../../settings/finding.ts';
 import { nearest, suggestion } from '../../settings/nearest.ts';
 import { invalidValue, isMapping, type Path, pathText, valueAt } from '../../settings/path.ts';
+import { boardOf } from '../../settings/swarm-config.ts';
 import { namedMembersOf, writtenGuard } from '../../settings/written-members.ts';
 import { SSH_HOST, type ZoneBoards } from '../transport.ts';
 import {

@@ -5,7 +5,6 @@
  * A member is proxied from its first report on. Members with their own network send no reports.
  */
 import { isRobot, type MemberIndex, memberId, type Roster } from '../../../src/protocol/index.ts';
-import type { Timeline } from '../../../src/radio/timeline.ts';
 import { isRecord } from '../../../src/runtime/trace.ts';
 import { type PlainFields, ReportCodec, type ReportContent } from '../../../src/wire/report.ts';
 import {
@@ -18,32 +17,25 @@ import type { Command, Report, ServiceFrame } from '../../../src/wire/service-fr
 import { Admissions } from '../admissions.ts';
 import { type CommandOutcome, describeCommand } from '../command.ts';
 import type { BareCommand } from '../commands.ts';
+import type { LocalMember } from '../open-telemetry.ts';
 import type { TelemetryOptions } from '../telemetry.ts';
 import { MemberProxy, type ProxyLink } from './member-proxy.ts';
 import { type CommandDone, PendingCommands } from './pending-commands.ts';
 import { Reassembler } from './reassembler.ts';
 import type { ReportTimes } from './reports/times.ts';
 
-export interface GatewayOptions {
-  /** URL of the broker, as for the gateway's own telemetry. */
-  readonly url: TelemetryOptions['url'];
-  readonly swarm: string;
+export interface GatewayOptions
+  extends Pick<TelemetryOptions, 'url' | 'swarm' | 'log'>,
+    Pick<LocalMember, 'self' | 'timeline' | 'clock'> {
   readonly zone: string;
   readonly roster: Roster;
-  readonly self: MemberIndex;
   readonly times: ReportTimes;
-  readonly timeline: Timeline;
-  /** This host's clocks in milliseconds: since 1970, and monotonic. */
-  readonly clock: { wallMs(): number; monoMs(): number };
   /** Asks the radio to call `nextCommand` when it has room. */
   readonly wake: () => void;
   /** Counts a received frame that could not be used. */
   readonly onDrop: (reason: GatewayDrop, bytes: number) => void;
-  readonly log: TelemetryOptions['log'];
   /** Opens the telemetry of one proxied member. */
   readonly open: (options: TelemetryOptions & { readonly expiryMs: number }) => ProxyLink;
-  /** Shorter timing for tests. */
-  readonly linkTiming?: TelemetryOptions['timing'];
 }
 
 /**
@@ -211,23 +203,18 @@ export class Gateway {
   }
 
   private shownOf(from: MemberIndex): ProxiedMember {
-    const known = this.shown.get(from);
-    if (known) return known;
-    const shown: ProxiedMember = {
+    return this.shown.getOrInsertComputed(from, () => ({
       proxy: this.createProxy(from),
       admissions: new Admissions(),
       state: null,
       mono: Number.NEGATIVE_INFINITY,
       frames: NO_FRAMES,
       release: null,
-    };
-    this.shown.set(from, shown);
-    return shown;
+    }));
   }
 
   private createProxy(from: MemberIndex): MemberProxy {
-    const { linkTiming, log, open, times, roster, swarm } = this.options;
-    const { clock, timeline, url } = this.options;
+    const { log, open, times, roster, swarm, clock, timeline, url } = this.options;
     const id = memberId(roster, from);
     log.info(`gateway: publishing telemetry for ${id}`);
     return new MemberProxy({
@@ -264,7 +251,6 @@ export class Gateway {
             },
             warn: (message) => this.warnOnce(message),
           },
-          ...(linkTiming ? { timing: linkTiming } : {}),
         }),
     });
   }

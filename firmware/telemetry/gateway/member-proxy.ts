@@ -42,10 +42,8 @@ export class MemberProxy {
   /** An authenticated frame from the member was received. */
   heard(): void {
     this.heardAtMs = this.options.timeline.nowMs;
-    if (this.link || this.closed) return;
-    const { leaving } = this;
     // Wait for the old connection to close, so that its `offline` precedes the new `online`.
-    if (leaving === null) this.openAgain();
+    if (!this.link && !this.closed && this.leaving === null) this.openAgain();
   }
 
   state(state: object): void {

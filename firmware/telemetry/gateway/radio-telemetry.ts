@@ -35,23 +35,24 @@ interface RadioTelemetryOptions
   readonly obey: (order: BareCommand, done: (error: string | null) => void) => void;
 }
 
+type Paced = RadioTelemetryOptions & Pick<GatewayOptions, 'times' | 'wake'>;
+
 export interface RadioTelemetry extends TelemetryExtension {
   /** Only the gateway has this. */
   readonly ask?: Gateway['ask'];
 }
 
 export function startRadioTelemetry(options: RadioTelemetryOptions): RadioTelemetry {
-  return options.self === options.gateway ? startGateway(options) : startReporter(options);
-}
-
-function timesOf({ profile, roster, hasRepeater }: RadioTelemetryOptions) {
-  return reportTimes(profile, memberCount(roster), hasRepeater);
+  const { self, gateway, profile, roster, hasRepeater, radio } = options;
+  const times = reportTimes(profile, memberCount(roster), hasRepeater);
+  const paced = { ...options, times, wake: () => radio.wake() };
+  return self === gateway ? startGateway(paced) : startReporter(paced);
 }
 
 /** The gateway's own state and events go directly to the broker, not through this object. */
-function startGateway(options: RadioTelemetryOptions): RadioTelemetry {
+function startGateway(options: Paced): RadioTelemetry {
   const { radio, seal } = options;
-  const gateway = new Gateway({ ...options, times: timesOf(options), wake: () => radio.wake() });
+  const gateway = new Gateway(options);
   radio.setReports((priority) => {
     const command = priority === 'command' ? gateway.nextCommand() : null;
     return command && seal(command);
@@ -67,13 +68,9 @@ function startGateway(options: RadioTelemetryOptions): RadioTelemetry {
   };
 }
 
-function startReporter(options: RadioTelemetryOptions): TelemetryExtension {
+function startReporter(options: Paced): TelemetryExtension {
   const { onDrop, radio, seal, self } = options;
-  const source = new ReportSource({
-    ...options,
-    times: timesOf(options),
-    wake: () => radio.wake(),
-  });
+  const source = new ReportSource(options);
   const receiver = new CommandReceiver({
     ...options,
     // The gateway leaves room for the reply, so it goes ahead of all reports.

@@ -13,8 +13,6 @@ interface PartialReport {
   readonly number: number;
   readonly sinceMs: number;
   readonly pieces: (Uint8Array | undefined)[];
-  missing: number;
-  bytes: number;
 }
 
 export interface WholeReport {
@@ -36,8 +34,6 @@ const MAX_OPEN = 4;
 const MAX_DONE = 16;
 
 export class Reassembler {
-  /** The number of reports that were abandoned with a piece missing. */
-  incomplete = 0;
   private readonly senders = new Map<MemberIndex, Sender>();
 
   /**
@@ -58,15 +54,12 @@ export class Reassembler {
     if (partial.pieces.length !== parts || part >= parts) return 'odd';
     if (partial.pieces[part] !== undefined) return 'more';
     partial.pieces[part] = bytes.slice();
-    partial.missing -= 1;
-    partial.bytes += bytes.length;
-    if (partial.bytes > MAX_REPORT_BYTES) {
-      finish(sender, number);
-      return 'odd';
-    }
-    if (partial.missing > 0) return 'more';
+    const present = partial.pieces.filter((one) => one !== undefined);
+    const isTooLong = present.reduce((sum, one) => sum + one.length, 0) > MAX_REPORT_BYTES;
+    if (!isTooLong && present.length < parts) return 'more';
     finish(sender, number);
-    return { bytes: joined(partial), sinceMs: partial.sinceMs };
+    if (isTooLong) return 'odd';
+    return { bytes: new Uint8Array(Buffer.concat(present)), sinceMs: partial.sinceMs };
   }
 
   /** Returns null for frames from an earlier incarnation. */
@@ -74,7 +67,6 @@ export class Reassembler {
     const known = this.senders.get(from);
     if (known && known.boot > boot) return null;
     if (known && known.boot === boot) return known;
-    this.incomplete += known?.open.length ?? 0;
     const sender: Sender = { boot, open: [], done: [] };
     this.senders.set(from, sender);
     return sender;
@@ -83,12 +75,9 @@ export class Reassembler {
   private partialOf(sender: Sender, { number, parts }: Report, sinceMs: number): PartialReport {
     const known = sender.open.find((partial) => partial.number === number);
     if (known) return known;
-    const begun = { number, sinceMs, pieces: new Array(parts), missing: parts, bytes: 0 };
+    const begun = { number, sinceMs, pieces: new Array(parts) };
     sender.open.push(begun);
-    if (sender.open.length > MAX_OPEN) {
-      this.incomplete += 1;
-      finish(sender, sender.open[0]!.number);
-    }
+    if (sender.open.length > MAX_OPEN) finish(sender, sender.open[0]!.number);
     return begun;
   }
 }
@@ -98,14 +87,4 @@ function finish({ open, done }: Sender, number: number): void {
   if (index >= 0) open.splice(index, 1);
   done.push(number);
   if (done.length > MAX_DONE) done.shift();
-}
-
-function joined({ pieces, bytes }: PartialReport): Uint8Array {
-  const whole = new Uint8Array(bytes);
-  let at = 0;
-  for (const piece of pieces) {
-    whole.set(piece!, at);
-    at += piece!.length;
-  }
-  return whole;
 }

@@ -4,11 +4,12 @@
  */
 
 import { STATE_EXPIRY_MS } from '../state-publisher.ts';
+import type { TopicOwner } from '../topics.ts';
 import { entitiesOf } from './entities.ts';
-import { type AnnouncedMember, type Component, componentOf, uniqueId } from './entity.ts';
+import { type Component, componentOf, uniqueId } from './entity.ts';
 
 interface DiscoveryOptions {
-  readonly member: AnnouncedMember;
+  readonly member: TopicOwner;
   /** The display name. No identifier depends on it. */
   readonly name?: string | undefined;
   /** Id of the member's gateway, or null. */
@@ -31,7 +32,7 @@ interface DiscoveryPayload {
 }
 
 /** Home Assistant allows only letters, digits, - and _ here, and ids contain nothing else. */
-export function discoveryTopic({ swarm, id }: Pick<AnnouncedMember, 'swarm' | 'id'>): string {
+export function discoveryTopic({ swarm, id }: Pick<TopicOwner, 'swarm' | 'id'>): string {
   return `homeassistant/device/${swarm}_${id}/config`;
 }
 

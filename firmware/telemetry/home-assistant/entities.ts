@@ -9,7 +9,8 @@ import {
   type Phase,
   UNAVAILABLE_REASONS,
 } from '../../../src/roles/index.ts';
-import { type AnnouncedMember, binarySensor, button, type Entity, sensor } from './entity.ts';
+import type { TopicOwner } from '../topics.ts';
+import { binarySensor, button, type Entity, MEASURED, sensor } from './entity.ts';
 import {
   ALARM,
   ALARM_CODE,
@@ -37,35 +38,35 @@ const ROBOT_PHASES: Readonly<Record<Phase, true>> = {
   fault: true,
 };
 const PAD_PHASES = ['free', 'leased', 'held', 'draining'] as const satisfies PadPhase[];
-const SECONDS = { deviceClass: 'duration', unit: 's' } as const;
+const SECONDS = { device_class: 'duration', unit_of_measurement: 's' } as const;
 
-export function entitiesOf({ kind, id }: Pick<AnnouncedMember, 'kind' | 'id'>): readonly Entity[] {
+export function entitiesOf({ kind, id }: Pick<TopicOwner, 'kind' | 'id'>): readonly Entity[] {
   return kind === 'robots' ? robotEntities() : padEntities(id);
 }
 
 /** The commands that Home Assistant sends to this kind of member. */
-export function buttonCommands(kind: AnnouncedMember['kind']): OrderName[] {
+export function buttonCommands(kind: TopicOwner['kind']): OrderName[] {
   return entitiesOf({ kind, id: '' }).flatMap((entity) =>
-    entity.platform === 'button' ? entity.key : [],
+    entity.platform === 'button' ? (entity.key as OrderName) : [],
   );
 }
 
-export function robotEntities(): readonly Entity[] {
+function robotEntities(): readonly Entity[] {
   return [
     sensor('battery', 'Battery', field('battery'), {
-      deviceClass: 'battery',
-      unit: '%',
-      isMeasured: true,
+      device_class: 'battery',
+      unit_of_measurement: '%',
+      ...MEASURED,
     }),
-    binarySensor('charging', 'Charging', CHARGING, { deviceClass: 'battery_charging' }),
+    binarySensor('charging', 'Charging', CHARGING, { device_class: 'battery_charging' }),
     phase(Object.keys(ROBOT_PHASES), 'mdi:robot'),
     sensor('queue_place', 'Queue position', QUEUE_POSITION, {
       icon: 'mdi:human-queue',
-      isMeasured: true,
+      ...MEASURED,
     }),
     binarySensor('available', 'Available', onOff('available'), { icon: 'mdi:robot-happy' }),
     sensor('unavailable_reason', 'Unavailable because', field('unavailableReason'), {
-      deviceClass: 'enum',
+      device_class: 'enum',
       options: UNAVAILABLE_REASONS,
     }),
     sensor('available_in', 'Available in', field('availableInSeconds'), SECONDS),
@@ -75,45 +76,46 @@ export function robotEntities(): readonly Entity[] {
     binarySensor('disabled', 'Disabled', isPresent('disabled'), { icon: 'mdi:robot-off' }),
     button('charge', 'Charge now', 'mdi:battery-charging'),
     button('release', 'Leave pad', 'mdi:exit-run'),
-    button('hold', 'Hold', 'mdi:pause', { isSetting: true }),
-    button('park', 'Park', 'mdi:parking', { isSetting: true }),
-    button('resume', 'Resume', 'mdi:play', { isSetting: true }),
-    button('disable', 'Take out of service', 'mdi:robot-off', { isSetting: true }),
-    button('enable', 'Return to service', 'mdi:robot', { isSetting: true }),
+    button('hold', 'Hold', 'mdi:pause', 'config'),
+    button('park', 'Park', 'mdi:parking', 'config'),
+    button('resume', 'Resume', 'mdi:play', 'config'),
+    button('disable', 'Take out of service', 'mdi:robot-off', 'config'),
+    button('enable', 'Return to service', 'mdi:robot', 'config'),
     ...commonEntities(),
   ];
 }
 
 /** There is no release button: releasing a pad needs a reason, which a button cannot give. */
-export function padEntities(id: string): readonly Entity[] {
+function padEntities(id: string): readonly Entity[] {
   return [
-    binarySensor('occupied', 'Occupied', padOccupied(id), { deviceClass: 'occupancy' }),
+    binarySensor('occupied', 'Occupied', padOccupied(id), { device_class: 'occupancy' }),
     sensor('robot', 'Robot', padRobot(id), { icon: 'mdi:robot' }),
     sensor('queue_length', 'Queue', padQueueLength(id), {
       icon: 'mdi:human-queue',
-      unit: 'robots',
-      isMeasured: true,
+      unit_of_measurement: 'robots',
+      ...MEASURED,
     }),
     phase(PAD_PHASES, 'mdi:ev-station'),
-    binarySensor('power', 'Power', onOff('power'), { deviceClass: 'power' }),
+    binarySensor('power', 'Power', onOff('power'), { device_class: 'power' }),
     ...commonEntities(),
   ];
 }
 
 function phase(options: readonly string[], icon: string): Entity {
-  return sensor('phase', 'Phase', field('phase'), { icon, deviceClass: 'enum', options });
+  return sensor('phase', 'Phase', field('phase'), { icon, device_class: 'enum', options });
 }
 
 function commonEntities(): readonly Entity[] {
+  const category = 'diagnostic';
   return [
-    binarySensor('problem', 'Problem', PROBLEM, { deviceClass: 'problem', isDiagnostic: true }),
+    binarySensor('problem', 'Problem', PROBLEM, { device_class: 'problem', category }),
     sensor('alarm', 'Alarm', ALARM, {
       icon: 'mdi:alert',
-      isDiagnostic: true,
+      category,
       attributes: ALARM_LIST,
     }),
-    sensor('alarm_code', 'Alarm code', ALARM_CODE, { icon: 'mdi:alert-box', isDiagnostic: true }),
-    sensor('leader', 'Leader', field('leader'), { icon: 'mdi:crown', isDiagnostic: true }),
-    sensor('epoch', 'Epoch', field('epoch'), { icon: 'mdi:counter', isDiagnostic: true }),
+    sensor('alarm_code', 'Alarm code', ALARM_CODE, { icon: 'mdi:alert-box', category }),
+    sensor('leader', 'Leader', field('leader'), { icon: 'mdi:crown', category }),
+    sensor('epoch', 'Epoch', field('epoch'), { icon: 'mdi:counter', category }),
   ];
 }

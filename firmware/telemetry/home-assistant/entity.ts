@@ -4,164 +4,117 @@
  */
 
 import type { OrderName } from '../../../src/roles/index.ts';
-import { availabilityTopic, commandTopic, stateTopic } from '../topics.ts';
+import { availabilityTopic, commandTopic, stateTopic, type TopicOwner } from '../topics.ts';
 
-export interface AnnouncedMember {
-  readonly swarm: string;
-  readonly kind: 'robots' | 'pads';
-  readonly id: string;
+/** One entry of `components`. */
+export type Component = Readonly<Record<string, unknown>>;
+
+/** Where an entity is listed, and how. */
+interface Look {
+  readonly icon?: string | undefined;
+  /** `diagnostic` describes the swarm's internals, and `config` is apart from the controls. */
+  readonly category?: 'diagnostic' | 'config' | undefined;
 }
 
-interface EntityBase {
-  /** Part of the entity's ids, so it must never change. */
+export interface Entity extends Look {
+  readonly platform: 'sensor' | 'binary_sensor' | 'button';
+  /** Part of the entity's ids, so it must never change. For a button, the command that it sends. */
   readonly key: string;
   /** The display name. Home Assistant prefixes it with the device name. */
   readonly name: string;
-  readonly icon?: string;
-  /** Describes the swarm's internals rather than the device's activity. */
-  readonly isDiagnostic?: boolean;
+  /** The keys of its platform. `source` says where the state is, and when it expires. */
+  keys(member: TopicOwner, source: Component): Component;
 }
 
-interface SensorEntity extends EntityBase {
-  readonly platform: 'sensor';
-  readonly template: string;
-  readonly deviceClass?: 'battery' | 'duration' | 'enum';
+interface SensorDetails extends Look {
+  readonly device_class?: 'battery' | 'duration' | 'enum';
   /** The possible values of an enum. */
   readonly options?: readonly string[];
-  readonly unit?: string;
+  readonly unit_of_measurement?: string;
   /** A template that makes the entity's attributes from the state. */
   readonly attributes?: string;
-  /** A numeric measurement, for which Home Assistant keeps statistics. */
-  readonly isMeasured?: boolean;
 }
 
-interface BinarySensorEntity extends EntityBase {
-  readonly platform: 'binary_sensor';
-  readonly template: string;
-  readonly deviceClass?: 'battery_charging' | 'occupancy' | 'power' | 'problem';
+/** For a numeric measurement, of which Home Assistant keeps statistics. */
+export const MEASURED = { state_class: 'measurement', suggested_display_precision: 0 } as const;
+
+export function sensor(key: string, name: string, template: string, more: SensorDetails): Entity {
+  const { icon, category, attributes, ...kind } = more;
+  const keys: Entity['keys'] = (_, source) => ({
+    ...kind,
+    value_template: template,
+    ...source,
+    ...(attributes && {
+      json_attributes_topic: source.state_topic,
+      json_attributes_template: attributes,
+    }),
+  });
+  return { platform: 'sensor', key, name, icon, category, keys };
 }
 
-interface ButtonEntity extends EntityBase {
-  readonly platform: 'button';
-  /** The command that it sends. */
-  readonly key: OrderName;
-  /** Listed under the device's configuration instead of its controls. */
-  readonly isSetting?: boolean;
+interface BinaryDetails extends Look {
+  readonly device_class?: 'battery_charging' | 'occupancy' | 'power' | 'problem';
 }
 
-export type Entity = SensorEntity | BinarySensorEntity | ButtonEntity;
-
-type Details<Of extends Entity> = Omit<Of, 'platform' | 'key' | 'name' | 'template'>;
-
-export function sensor(
-  key: string,
-  name: string,
-  template: string,
-  more: Details<SensorEntity>,
-): Entity {
-  return { platform: 'sensor', key, name, template, ...more };
-}
+export const ON_OFF = { payload_on: 'ON', payload_off: 'OFF' } as const;
 
 export function binarySensor(
   key: string,
   name: string,
   template: string,
-  more: Details<BinarySensorEntity>,
+  more: BinaryDetails,
 ): Entity {
-  return { platform: 'binary_sensor', key, name, template, ...more };
+  const { icon, category, ...kind } = more;
+  const keys: Entity['keys'] = (_, source) => ({
+    ...kind,
+    ...source,
+    value_template: template,
+    ...ON_OFF,
+  });
+  return { platform: 'binary_sensor', key, name, icon, category, keys };
 }
 
-export function button(
-  key: OrderName,
-  name: string,
-  icon: string,
-  more: Details<ButtonEntity> = {},
-): Entity {
-  return { platform: 'button', key, name, icon, ...more };
+export function button(key: OrderName, name: string, icon: string, category?: 'config'): Entity {
+  const keys: Entity['keys'] = (member) => ({
+    command_topic: commandTopic(member, key),
+    // Home Assistant does not expose who pressed the button.
+    payload_press: JSON.stringify({ by: 'Home Assistant' }),
+    qos: 1,
+    // Members refuse retained commands, which would run again after every reconnect.
+    retain: false,
+  });
+  return { platform: 'button', key, name, icon, category, keys };
 }
-
-/** One entry of `components`. */
-export type Component = Readonly<Record<string, unknown>>;
 
 /** Must be unique and stable: Home Assistant attaches custom names and history to this id. */
-export function uniqueId({ swarm, id }: AnnouncedMember, key?: string): string {
+export function uniqueId({ swarm, id }: TopicOwner, key?: string): string {
   return ['roost', swarm, id, ...(key === undefined ? [] : [key])].join('_');
 }
 
 /** A sensor becomes unavailable after `expiryMs` without a state. Buttons cannot expire. */
-export function componentOf(member: AnnouncedMember, entity: Entity, expiryMs: number): Component {
-  const { platform, key, name, icon } = entity;
-  const common = {
+export function componentOf(member: TopicOwner, entity: Entity, expiryMs: number): Component {
+  const { platform, key, name, icon, category } = entity;
+  const source = { state_topic: stateTopic(member), expire_after: Math.ceil(expiryMs / 1000) };
+  return {
     platform,
     unique_id: uniqueId(member, key),
     // A readable suggestion. Home Assistant appends a number if it is taken.
     default_entity_id: `${platform}.${slug([member.swarm, member.id, key].join('_'))}`,
     name,
-    ...(icon === undefined ? {} : { icon }),
-    ...categoryOf(entity),
-    availability: [
-      {
-        topic: availabilityTopic(member),
-        payload_available: 'online',
-        payload_not_available: 'offline',
-      },
-    ],
+    ...(icon && { icon }),
+    ...(category && { entity_category: category }),
+    availability: availabilityAt(availabilityTopic(member)),
     availability_mode: 'latest',
-  };
-  const source = { state_topic: stateTopic(member), expire_after: Math.ceil(expiryMs / 1000) };
-  switch (entity.platform) {
-    case 'sensor':
-      return {
-        ...common,
-        ...sensorPart(entity),
-        ...source,
-        ...(entity.attributes && {
-          json_attributes_topic: source.state_topic,
-          json_attributes_template: entity.attributes,
-        }),
-      };
-    case 'binary_sensor':
-      return {
-        ...common,
-        ...(entity.deviceClass === undefined ? {} : { device_class: entity.deviceClass }),
-        ...source,
-        value_template: entity.template,
-        payload_on: 'ON',
-        payload_off: 'OFF',
-      };
-    case 'button':
-      return {
-        ...common,
-        command_topic: commandTopic(member, entity.key),
-        payload_press: PRESSED,
-        qos: 1,
-        // Members refuse retained commands, which would run again after every reconnect.
-        retain: false,
-      };
-  }
-}
-
-/** The command payload. Home Assistant does not expose who pressed the button. */
-const PRESSED = JSON.stringify({ by: 'Home Assistant' });
-
-function sensorPart({ deviceClass, options, unit, isMeasured, template }: SensorEntity): object {
-  return {
-    ...(deviceClass === undefined ? {} : { device_class: deviceClass }),
-    ...(options === undefined ? {} : { options }),
-    ...(unit === undefined ? {} : { unit_of_measurement: unit }),
-    ...(isMeasured ? { state_class: 'measurement', suggested_display_precision: 0 } : {}),
-    value_template: template,
+    ...entity.keys(member, source),
   };
 }
 
-function categoryOf(entity: Entity): object {
-  if (entity.isDiagnostic) return { entity_category: 'diagnostic' };
-  if (entity.platform === 'button' && entity.isSetting) return { entity_category: 'config' };
-  return {};
+export function availabilityAt(topic: string): object[] {
+  return [{ topic, payload_available: 'online', payload_not_available: 'offline' }];
 }
 
 /** Entity ids allow only lower-case letters, digits and single underscores between them. */
-function slug(text: string): string {
+export function slug(text: string): string {
   return text
     .toLowerCase()
     .replace(/[^a-z0-9]+/g, '_')

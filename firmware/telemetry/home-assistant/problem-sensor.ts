@@ -1,6 +1,7 @@
 /** The discovery message of the swarm-wide problem sensor, which the monitor publishes. */
 
 import type { Discovery } from './discovery.ts';
+import { availabilityAt, ON_OFF, slug } from './entity.ts';
 
 interface ProblemSensorTopics {
   readonly discovery: string;
@@ -24,7 +25,6 @@ export function problemSensorTopics(swarm: string): ProblemSensorTopics {
 
 export function problemSensorDiscovery(swarm: string, version: string): Discovery {
   const { discovery, state, availability } = problemSensorTopics(swarm);
-  const objectId = `${swarm}_problem`.toLowerCase().match(/[a-z0-9]+/g)!;
   return {
     topic: discovery,
     payload: {
@@ -40,16 +40,13 @@ export function problemSensorDiscovery(swarm: string, version: string): Discover
         problem: {
           platform: 'binary_sensor',
           unique_id: `roost-${swarm}-problem`,
-          default_entity_id: `binary_sensor.${objectId.join('_')}`,
+          default_entity_id: `binary_sensor.${slug(`${swarm}_problem`)}`,
           name: 'Problem',
           device_class: 'problem',
-          availability: [
-            { topic: availability, payload_available: 'online', payload_not_available: 'offline' },
-          ],
+          availability: availabilityAt(availability),
           state_topic: state,
           value_template: "{{ 'ON' if value_json.problem else 'OFF' }}",
-          payload_on: 'ON',
-          payload_off: 'OFF',
+          ...ON_OFF,
           json_attributes_topic: state,
           expire_after: EXPIRE_AFTER_SECONDS,
         },

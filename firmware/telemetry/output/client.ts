@@ -13,6 +13,7 @@ import {
 import type { KeyRing } from '../../../src/wire/keyring.ts';
 import { brokerCredentials, MONITOR_USER } from '../../mqtt/broker-access.ts';
 import { openClusterLink } from '../../mqtt/cluster-link.ts';
+import { within } from '../../platform/timer.ts';
 import { ConfigError } from '../../settings/config-error.ts';
 import { connectsToTelemetry, type SwarmConfig } from '../../settings/swarm-config.ts';
 import { ringReader, zonesOfMembers } from '../command-signer.ts';
@@ -147,18 +148,12 @@ export class OutputClient {
       this.waiting.set(transaction, replyCollector(id, open, resolve));
       const request = { transaction, sealed: seal(ring, { topic, transaction }, cursor) };
       this.link!.publish(Buffer.from(topic), Buffer.from(JSON.stringify(request)), false);
-      page = (await withinRetry(promise)) ?? this.downReason;
+      // The link may be closed meanwhile, so only this wait keeps the process alive.
+      page = (await within(promise, RETRY_MS)) ?? this.downReason;
     }
     for (const transaction of attempts) this.waiting.delete(transaction);
     return page ?? `${id} did not reply; check that it is running`;
   }
-}
-
-/** The timer keeps the process alive, because the link may be closed meanwhile. */
-function withinRetry<Result>(answer: Promise<Result>): Promise<Result | null> {
-  const { promise, resolve } = Promise.withResolvers<null>();
-  const timer = setTimeout(resolve, RETRY_MS, null);
-  return Promise.race([answer, promise]).finally(() => clearTimeout(timer));
 }
 
 function whyUnavailable(zone: SwarmConfig, id: string): string | null {

@@ -19,6 +19,9 @@ export interface Dialect {
   readonly instantActionStates: 'actionStates' | 'instantActionStates';
   readonly actionResult: 'resultDescription' | 'actionResult';
   readonly infoDescription: 'infoDescription' | 'infoDescriptor';
+  /** The object with the battery's state, and its field for the level. */
+  readonly battery: readonly [string, string];
+  readonly emergencyStop: 'eStop' | 'activeEmergencyStop';
   /** The operating mode of a robot that has not joined its swarm yet. */
   readonly startupMode: string;
   /** The error level that needs immediate attention although the robot can continue. */
@@ -53,6 +56,8 @@ const DIALECTS: Readonly<Record<VdaVersion, Dialect>> = {
     instantActionStates: 'actionStates',
     actionResult: 'resultDescription',
     infoDescription: 'infoDescription',
+    battery: ['batteryState', 'batteryCharge'],
+    emergencyStop: 'eStop',
     startupMode: 'AUTOMATIC',
     urgent: 'WARNING',
     actionStatesFull: null,
@@ -77,6 +82,8 @@ const DIALECTS: Readonly<Record<VdaVersion, Dialect>> = {
     instantActionStates: 'instantActionStates',
     actionResult: 'actionResult',
     infoDescription: 'infoDescriptor',
+    battery: ['powerSupply', 'stateOfCharge'],
+    emergencyStop: 'activeEmergencyStop',
     startupMode: 'STARTUP',
     urgent: 'URGENT',
     actionStatesFull: 'INSTANT_ACTION_STATES_FULL',

@@ -10,37 +10,29 @@ import { type ClusterLinkOptions, isCluster, openClusterLink } from '../../mqtt/
 import { startInterval, systemTimers } from '../../platform/timer.ts';
 import { serialNumber } from '../../settings/serial-number.ts';
 import type { VdaVersion } from '../../settings/swarm-config.ts';
-import type { Telemetry, TelemetryPlatform } from '../telemetry.ts';
+import type { Telemetry, TelemetryOptions } from '../telemetry.ts';
 import { dialectOf } from './dialect.ts';
 import { type CommandRunner, instantActionsHandler } from './handle-instant-actions.ts';
 import { InstantActionTracker } from './instant-action-tracker.ts';
 import { parseObject } from './instant-actions.ts';
-import { MessageErrors, RefusalLog } from './message-errors.ts';
+import { MessageErrors, refusalLog } from './message-errors.ts';
 import { type RobotFacts, robotFacts } from './robot-facts.ts';
 import { headerSource, stateMessage } from './state-message.ts';
 import { vdaTopics } from './topics.ts';
 
-export interface VdaFeedOptions extends Pick<ClusterLinkOptions, 'url' | 'credentials'> {
+export interface VdaFeedOptions
+  extends Pick<TelemetryOptions, 'url' | 'credentials' | 'swarm' | 'log' | 'platform'> {
   readonly version: VdaVersion;
-  readonly swarm: string;
   /** The id of a robot. Pads have no feed. */
   readonly id: string;
   /** The setting `telemetry.vda5050SerialNumber`. */
   readonly serialTemplate?: string | undefined;
   /** Executes a command. A throw or a rejection is answered as an error. */
   readonly onCommand: CommandRunner;
-  readonly log: { info(message: string): void; warn(message: string): void };
   /** Milliseconds since 1970. */
   readonly wallMs: () => number;
-  /** Defaults to the system's. */
-  readonly platform?: TelemetryPlatform | undefined;
   /** For tests and slow networks. */
-  readonly timing?: ClusterLinkOptions['timing'] & VdaTiming;
-}
-
-interface VdaTiming {
-  readonly stateEveryMs?: number;
-  readonly stateGapMs?: number;
+  readonly timing?: TelemetryOptions['timing'] & { readonly stateGapMs?: number };
 }
 
 /** The standard requires a state at least every 30 s. This leaves room for a slow network. */
@@ -73,15 +65,12 @@ export function createVdaFeed(options: VdaFeedOptions): Telemetry {
   const connectionHeader = headerSource(header);
   const stateHeader = headerSource(header);
 
+  const warn = (message: string) => log.warn(`VDA 5050: ${message}`);
   const errors = new MessageErrors(dialect);
   const tracker = new InstantActionTracker((action, reason) =>
     errors.addForAction('chargingFailed', reason, action),
   );
-  const refusals = new RefusalLog(
-    (message) => log.warn(`VDA 5050: ${message}`),
-    REFUSALS_QUIET_MS,
-    timers,
-  );
+  const refusals = refusalLog(warn, REFUSALS_QUIET_MS, timers);
   const [gauge, contact] = [new FlickerDetector(), new FlickerDetector()];
   let facts: RobotFacts | null = null;
   /** The last state that was sent, without its flickering readings; null when another is due. */
@@ -94,7 +83,7 @@ export function createVdaFeed(options: VdaFeedOptions): Telemetry {
   let wasUp = false;
 
   const warnOfDot = (symptom: string) => {
-    if (suspectsDot) log.warn(`VDA 5050: ${symptom} ${header.serialNumber}; ${DOT_FIX}`);
+    if (suspectsDot) warn(`${symptom} ${header.serialNumber}; ${DOT_FIX}`);
     suspectsDot = false;
   };
 
@@ -176,12 +165,12 @@ export function createVdaFeed(options: VdaFeedOptions): Telemetry {
     },
     onDown(reason, code) {
       up = false;
-      log.warn(`VDA 5050: ${reason}`);
+      warn(reason);
       // NATS 2.9 gives no reason: it closes a connection whose last will has a dot in its topic.
       if (!wasUp && code === 'busy')
         warnOfDot('if this persists, the broker may be rejecting the dot in the serial number');
     },
-    onWarning: (message) => log.warn(`VDA 5050: ${message}`),
+    onWarning: warn,
     onMessage(topic, payload, retained) {
       if (closed) return;
       // RabbitMQ turns a dot into a slash, so only the last level is reliable.

@@ -31,6 +31,14 @@ interface InstantActionsOptions {
   readonly onStateRequest: () => void;
 }
 
+const VERBS = new Map<string, ActionVerb>([
+  ['startCharging', 'charge'],
+  ['stopCharging', 'release'],
+  ['startParking', 'park'],
+  ['stopParking', 'resume'],
+]);
+const SUPPORTED = [...VERBS.keys(), 'stateRequest', 'clearInstantActions'];
+
 const NO_ORDER = 'there is no order to cancel: this robot does not accept orders';
 const NEEDS_OPERATOR =
   'the robot is on hold, has a fault or has not reported yet; use roost resume';
@@ -82,34 +90,22 @@ export function instantActionsHandler(
   };
   const take = (action: InstantAction) => {
     const { actionType } = action;
-    switch (actionType) {
-      case 'startCharging':
-        command(action, 'charge');
-        break;
-      case 'stopCharging':
-        command(action, 'release');
-        break;
-      case 'startParking':
-        command(action, 'park');
-        break;
-      case 'stopParking':
-        command(action, 'resume');
-        break;
-      case 'stateRequest':
-        tracker.note(action, 'FINISHED', null);
-        options.onStateRequest();
-        break;
-      case 'clearInstantActions':
-        tracker.clear();
-        tracker.note(action, 'FINISHED', null);
-        break;
-      case 'cancelOrder':
-        tracker.note(action, 'FAILED', NO_ORDER);
-        errors.addForAction('noOrderToCancel', NO_ORDER, action);
-        break;
-      default:
-        refuse(action, `${JSON.stringify(actionType)} is not supported; send ${SUPPORTED}`);
-    }
+    const verb = VERBS.get(actionType);
+    if (verb !== undefined) command(action, verb);
+    else if (actionType === 'stateRequest') {
+      tracker.note(action, 'FINISHED', null);
+      options.onStateRequest();
+    } else if (actionType === 'clearInstantActions') {
+      tracker.clear();
+      tracker.note(action, 'FINISHED', null);
+    } else if (actionType === 'cancelOrder') {
+      tracker.note(action, 'FAILED', NO_ORDER);
+      errors.addForAction('noOrderToCancel', NO_ORDER, action);
+    } else
+      refuse(
+        action,
+        `${JSON.stringify(actionType)} is not supported; send ${SUPPORTED.join(', ')}`,
+      );
   };
 
   return (payload, retained) => {
@@ -124,7 +120,8 @@ export function instantActionsHandler(
     }
     const { actions } = parsed;
     const isNew = ({ actionId }: InstantAction) => !tracker.knows(actionId);
-    if (actions.some((action) => isNew(action) && isSupported(action.actionType))) errors.clear();
+    if (actions.some((action) => isNew(action) && SUPPORTED.includes(action.actionType)))
+      errors.clear();
     for (const action of actions) {
       // A duplicate action runs only once, but repeating a state is harmless.
       if (isNew(action)) take(action);
@@ -132,18 +129,4 @@ export function instantActionsHandler(
     }
     return null;
   };
-}
-
-const SUPPORTED_TYPES = [
-  'startCharging',
-  'stopCharging',
-  'startParking',
-  'stopParking',
-  'stateRequest',
-  'clearInstantActions',
-];
-const SUPPORTED = SUPPORTED_TYPES.join(', ');
-
-function isSupported(actionType: string): boolean {
-  return SUPPORTED_TYPES.includes(actionType);
 }

@@ -55,7 +55,7 @@ export class InstantActionTracker {
   private entries: TrackedAction[] = [];
   private readonly onFailure: (action: InstantAction, reason: string) => void;
   /** An ended action was dropped before it was cleared. */
-  private overflowed = false;
+  isFull = false;
   private wasHeld = false;
   private turn: string | null = null;
   /** The state at the last `stopCharging`. It says nothing about a `startCharging` that follows. */
@@ -64,10 +64,6 @@ export class InstantActionTracker {
   /** `onFailure` is called when a running action fails. */
   constructor(onFailure: (action: InstantAction, reason: string) => void) {
     this.onFailure = onFailure;
-  }
-
-  get isFull(): boolean {
-    return this.overflowed;
   }
 
   /** The robot has accepted a `startCharging`, and is not charging yet. */
@@ -85,22 +81,14 @@ export class InstantActionTracker {
 
   /** Records an action that ends immediately. */
   note(action: InstantAction, status: 'FINISHED' | 'FAILED', result: string | null): void {
-    this.push({ action, verb: null, status, result, taken: true, sought: false, turn: null });
+    this.push({ action, verb: null, status, result, taken: true });
   }
 
   /** Records an action that becomes a command. Returns false if too many are running. */
   begin(action: InstantAction, verb: ActionVerb): boolean {
     const underWay = this.entries.filter(({ status }) => status === 'RUNNING');
     if (underWay.length >= MAX_UNDER_WAY) return false;
-    this.push({
-      action,
-      verb,
-      status: 'RUNNING',
-      result: null,
-      taken: false,
-      sought: false,
-      turn: this.turn,
-    });
+    this.push({ action, verb, status: 'RUNNING', result: null, taken: false });
     return true;
   }
 
@@ -112,7 +100,8 @@ export class InstantActionTracker {
       entry.taken = true;
       if (entry.verb === 'park' || entry.verb === 'resume') this.end(entry, 'FINISHED', null);
       if (entry.verb === 'release') {
-        this.supersede('canceled by stopCharging');
+        for (const charge of this.entries.filter(isAwaitedCharge))
+          this.end(charge, 'FAILED', 'canceled by stopCharging');
         this.outdated = facts;
       }
       if (facts !== null) this.follow(facts);
@@ -131,23 +120,24 @@ export class InstantActionTracker {
     this.turn = facts.turn;
     for (const entry of this.entries) {
       if (entry.status !== 'RUNNING' || !entry.taken) continue;
-      if (entry.verb === 'release') this.followRelease(entry, facts);
-      else if (facts !== this.outdated) this.followCharge(entry, facts, isHeldNow);
+      if (entry.verb !== 'release' && facts === this.outdated) continue;
+      if (facts.phase === 'fault')
+        this.end(entry, 'FAILED', `the robot has a fault: ${facts.fault ?? 'no details'}`);
+      else if (entry.verb === 'release') this.followRelease(entry, facts);
+      else this.followCharge(entry, facts, isHeldNow);
     }
   }
 
   /** Drops all ended actions. */
   clear(): void {
     this.entries = this.entries.filter(({ status }) => status === 'RUNNING');
-    this.overflowed = false;
+    this.isFull = false;
   }
 
   private followCharge(entry: TrackedAction, facts: RobotFacts, isHeldNow: boolean): void {
-    const { phase, charging, fault, pad } = facts;
+    const { phase, charging, pad } = facts;
     if (phase === 'charging' && charging) {
       this.end(entry, 'FINISHED', pad === null ? 'charging' : `charging on ${pad}`);
-    } else if (phase === 'fault') {
-      this.end(entry, 'FAILED', `the robot has a fault: ${fault ?? 'no details'}`);
     } else if (entry.sought && GIVEN_UP.includes(phase)) {
       this.end(entry, 'FAILED', 'the robot abandoned its request for a pad');
     } else if (isHeldNow && GIVEN_UP.includes(phase)) {
@@ -156,19 +146,11 @@ export class InstantActionTracker {
     if (SEEKING.includes(phase)) entry.sought = true;
   }
 
-  private followRelease(entry: TrackedAction, { phase, charging, fault, turn }: RobotFacts): void {
+  private followRelease(entry: TrackedAction, { phase, charging, turn }: RobotFacts): void {
     const isAtPad = phase === 'charging' || phase === 'approaching';
     // A robot with a low battery may be back before any state has shown that it left.
     const isBack = isAtPad && turn !== null && turn !== entry.turn;
-    if (phase === 'fault') {
-      this.end(entry, 'FAILED', `the robot has a fault: ${fault ?? 'no details'}`);
-    } else if (isBack || (!charging && !isAtPad)) {
-      this.end(entry, 'FINISHED', null);
-    }
-  }
-
-  private supersede(reason: string): void {
-    for (const entry of this.entries.filter(isAwaitedCharge)) this.end(entry, 'FAILED', reason);
+    if (isBack || (!charging && !isAtPad)) this.end(entry, 'FINISHED', null);
   }
 
   private end(entry: TrackedAction, status: 'FINISHED' | 'FAILED', result: string | null): void {
@@ -177,12 +159,12 @@ export class InstantActionTracker {
     if (status === 'FAILED') this.onFailure(entry.action, entry.result ?? '');
   }
 
-  private push(entry: TrackedAction): void {
-    this.entries.push(entry);
+  private push(entry: Omit<TrackedAction, 'sought' | 'turn'>): void {
+    this.entries.push({ ...entry, sought: false, turn: this.turn });
     if (this.entries.length <= MAX_ENTRIES) return;
     const oldest = this.entries.findIndex(({ status }) => status !== 'RUNNING');
     this.entries.splice(oldest, 1);
-    this.overflowed = true;
+    this.isFull = true;
   }
 }
 

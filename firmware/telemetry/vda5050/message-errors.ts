@@ -3,13 +3,20 @@
  * until a supported request arrives.
  */
 
-import { systemTimers, type Timers } from '../../platform/timer.ts';
+import { systemTimers } from '../../platform/timer.ts';
 import type { Dialect, ErrorName } from './dialect.ts';
 import type { InstantAction } from './instant-actions.ts';
 
-export interface ErrorReference {
+interface ErrorReference {
   readonly referenceKey: string;
   readonly referenceValue: string;
+}
+
+export function referencesOf(values: Readonly<Record<string, string>>): ErrorReference[] {
+  return Object.entries(values).map(([referenceKey, referenceValue]) => ({
+    referenceKey,
+    referenceValue,
+  }));
 }
 
 /** An error as a state carries it, in both versions. */
@@ -43,10 +50,7 @@ export class MessageErrors {
       errorType: this.dialect.errors[name],
       errorLevel: 'WARNING',
       errorDescription: description.slice(0, MAX_DESCRIPTION_CHARACTERS).toWellFormed(),
-      errorReferences: Object.entries(references).map(([referenceKey, referenceValue]) => ({
-        referenceKey,
-        referenceValue,
-      })),
+      errorReferences: referencesOf(references),
     };
     const text = JSON.stringify(error);
     // A repeated error is listed once, as the newest.
@@ -71,41 +75,29 @@ export class MessageErrors {
  * Logs refused messages with a rate limit: the first one immediately and later ones as a count, so
  * that invalid messages cannot flood the log.
  */
-export class RefusalLog {
-  private readonly warn: (message: string) => void;
-  private readonly quietMs: number;
-  private readonly timers: Timers;
-  private quiet: unknown = null;
-  private suppressed = 0;
-
-  constructor(warn: (message: string) => void, quietMs: number, timers: Timers = systemTimers) {
-    this.warn = warn;
-    this.quietMs = quietMs;
-    this.timers = timers;
-  }
-
-  note(problem: string): void {
-    if (this.quiet !== null) {
-      this.suppressed += 1;
-      return;
-    }
-    this.warn(problem);
-    this.beQuiet();
-  }
-
-  close(): void {
-    if (this.quiet !== null) this.timers.clearTimeout(this.quiet);
-    this.quiet = null;
-  }
-
-  private beQuiet(): void {
-    const onQuietEnd = () => {
-      this.quiet = null;
-      if (this.suppressed === 0) return;
-      this.warn(`${this.suppressed} more rejected since the last warning`);
-      this.suppressed = 0;
-      this.beQuiet();
-    };
-    this.quiet = this.timers.setTimeout(onQuietEnd, this.quietMs, { unref: true });
-  }
+export function refusalLog(
+  warn: (message: string) => void,
+  quietMs: number,
+  timers = systemTimers,
+) {
+  let quiet: unknown = null;
+  let suppressed = 0;
+  const write = (message: string): void => {
+    warn(message);
+    suppressed = 0;
+    quiet = timers.setTimeout(onQuietEnd, quietMs, { unref: true });
+  };
+  const onQuietEnd = (): void => {
+    quiet = null;
+    if (suppressed > 0) write(`${suppressed} more rejected since the last warning`);
+  };
+  return {
+    note(problem: string): void {
+      if (quiet === null) write(problem);
+      else suppressed += 1;
+    },
+    close(): void {
+      if (quiet !== null) timers.clearTimeout(quiet);
+    },
+  };
 }

@@ -8,7 +8,7 @@
 import { waitSentence } from '../../../src/runtime/reason-text.ts';
 import type { Dialect } from './dialect.ts';
 import type { ActionState } from './instant-action-tracker.ts';
-import type { ErrorReference, VdaError } from './message-errors.ts';
+import { referencesOf, type VdaError } from './message-errors.ts';
 import type { RobotFacts } from './robot-facts.ts';
 import { MANUFACTURER } from './topics.ts';
 
@@ -22,7 +22,13 @@ export interface StateInput {
 
 export function stateMessage(dialect: Dialect, input: StateInput): object {
   const { facts } = input;
-  const actions = input.actions.map((action) => actionState(dialect, action));
+  const [supply, level] = dialect.battery;
+  const actions = input.actions.map(({ actionId, actionType, status, result }) => ({
+    actionId,
+    actionType,
+    actionStatus: status,
+    ...(result !== null && { [dialect.actionResult]: result }),
+  }));
   return {
     orderId: '',
     orderUpdateId: 0,
@@ -33,11 +39,13 @@ export function stateMessage(dialect: Dialect, input: StateInput): object {
     driving: mayDrive(facts),
     actionStates: [],
     [dialect.instantActionStates]: actions,
-    ...powerSupply(dialect, facts),
+    // Whole percent, because every change costs a message.
+    [supply]: { [level]: Math.round(facts.battery ?? 0), charging: facts.charging },
     operatingMode: facts.standing === 'joining' ? dialect.startupMode : 'AUTOMATIC',
     errors: [...robotErrors(dialect, input), ...input.messageErrors],
     information: information(dialect, facts),
-    ...safetyState(dialect),
+    // Required, but constant: Roost has no part in driving safety.
+    safetyState: { [dialect.emergencyStop]: 'NONE', fieldViolation: false },
   };
 }
 
@@ -47,46 +55,24 @@ function mayDrive({ phase, place }: RobotFacts): boolean {
   return place !== 'docked';
 }
 
-function actionState(dialect: Dialect, action: ActionState): object {
-  const { actionId, actionType, status, result } = action;
-  return {
-    actionId,
-    actionType,
-    actionStatus: status,
-    ...(result === null ? {} : { [dialect.actionResult]: result }),
-  };
-}
-
-/** Rounds to whole percent, because every change costs a message. */
-function powerSupply({ version }: Dialect, { battery, charging }: RobotFacts): object {
-  const percent = battery === null ? 0 : Math.round(battery);
-  return version === '2.1.0'
-    ? { batteryState: { batteryCharge: percent, charging } }
-    : { powerSupply: { stateOfCharge: percent, charging } };
-}
-
-/** The field is required, but constant: Roost has no part in driving safety. */
-function safetyState({ version }: Dialect): object {
-  return version === '2.1.0'
-    ? { safetyState: { eStop: 'NONE', fieldViolation: false } }
-    : { safetyState: { activeEmergencyStop: 'NONE', fieldViolation: false } };
-}
-
 function robotErrors(dialect: Dialect, { facts, actionsFull }: StateInput): VdaError[] {
   const { errors, urgent } = dialect;
   const { fault, alarms, battery, phase, standing } = facts;
   const found: VdaError[] = [];
-  const add = (errorType: string, errorLevel: string, errorDescription: string, hint?: string) =>
-    found.push({ errorType, errorLevel, errorDescription, ...(hint ? { errorHint: hint } : {}) });
+  const add = (errorType: string, errorDescription: string, errorHint: string) =>
+    found.push({ errorType, errorLevel: urgent, errorDescription, errorHint });
   const addCoded = (
     errorType: string,
     errorLevel: string,
     errorDescription: string,
     code: string,
-  ) => {
-    const errorReferences = [{ referenceKey: 'code', referenceValue: code }];
-    found.push({ errorType, errorLevel, errorDescription, errorReferences });
-  };
+  ) =>
+    found.push({
+      errorType,
+      errorLevel,
+      errorDescription,
+      errorReferences: referencesOf({ code }),
+    });
 
   if (fault !== null) addCoded(errors.fault, 'FATAL', fault, facts.faultCode ?? 'other-fault');
   else if (facts.isStarting)
@@ -96,16 +82,16 @@ function robotErrors(dialect: Dialect, { facts, actionsFull }: StateInput): VdaE
   for (const { code, reason } of alarms) addCoded(errors.alarm, urgent, reason, code);
   if (battery === null) {
     const hint = 'Check the battery gauge. The level of 0 in this state is a placeholder.';
-    add(errors.batteryUnknown, urgent, 'the battery level is unknown', hint);
+    add(errors.batteryUnknown, 'the battery level is unknown', hint);
   }
   if (standing === 'outsider') {
     const hint =
       'The robot has lost its stored state. See "A lost disk" in docs/run/troubleshooting.md.';
-    add(errors.outsider, urgent, 'this robot is a non-voting member of the swarm', hint);
+    add(errors.outsider, 'this robot is a non-voting member of the swarm', hint);
   }
   if (actionsFull && dialect.actionStatesFull !== null) {
     const hint = 'Send clearInstantActions.';
-    add(dialect.actionStatesFull, urgent, 'the states of old instant actions were dropped', hint);
+    add(dialect.actionStatesFull, 'the states of old instant actions were dropped', hint);
   }
   return found;
 }
@@ -114,16 +100,9 @@ function robotErrors(dialect: Dialect, { facts, actionsFull }: StateInput): VdaE
 function information({ infoDescription }: Dialect, facts: RobotFacts): object[] {
   const { phase, queued, waiting, pad, held, parkedBy, leader, epoch, via } = facts;
   const found: object[] = [];
-  const add = (
-    infoType: string,
-    infoLevel: 'INFO' | 'DEBUG',
-    description: string,
-    references: Readonly<Record<string, string>> = {},
-  ) => {
-    const infoReferences: ErrorReference[] = Object.entries(references).map(
-      ([referenceKey, referenceValue]) => ({ referenceKey, referenceValue }),
-    );
-    found.push({ infoType, infoLevel, [infoDescription]: description, infoReferences });
+  const add = (infoType: string, infoLevel: 'INFO' | 'DEBUG', text: string, references = {}) => {
+    const infoReferences = referencesOf(references);
+    found.push({ infoType, infoLevel, [infoDescription]: text, infoReferences });
   };
 
   const onPad = phase === 'approaching' || phase === 'charging' || phase === 'leaving';
@@ -131,12 +110,8 @@ function information({ infoDescription }: Dialect, facts: RobotFacts): object[] 
   if (queued !== null) {
     const { place, length } = queued;
     const references = { pad: queued.pad, place: String(place), length: String(length) };
-    add(
-      'queue',
-      'INFO',
-      `position ${place} of ${length} in the queue for ${queued.pad}`,
-      references,
-    );
+    const text = `position ${place} of ${length} in the queue for ${queued.pad}`;
+    add('queue', 'INFO', text, references);
   }
   if (waiting !== null)
     add('waiting', 'INFO', waitSentence(waiting), { pad: waiting.pad, reason: waiting.reason });
@@ -162,11 +137,7 @@ interface Header {
 /** The standard's uint32. */
 const HEADER_IDS = 2 ** 32;
 
-interface HeaderOptions {
-  readonly version: string;
-  readonly serialNumber: string;
-  readonly wallMs: () => number;
-}
+type HeaderOptions = Pick<Header, 'version' | 'serialNumber'> & { readonly wallMs: () => number };
 
 /** Returns a function that builds the header of the next message on one topic. */
 export function headerSource({ version, serialNumber, wallMs }: HeaderOptions): () => Header {

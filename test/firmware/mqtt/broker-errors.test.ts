@@ -5,7 +5,7 @@ import { truncateSync, writeFileSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { readAuthority } from '../../../firmware/mqtt/authority.ts';
+import { readAuthority } from '../../../firmware/mqtt/broker-access.ts';
 import { parseBrokerUrl } from '../../../firmware/settings/broker-url.ts';
 import {
   brokerError,

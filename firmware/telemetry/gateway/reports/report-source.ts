@@ -7,10 +7,8 @@
  */
 
 import { type MemberIndex, memberId, type Roster } from '../../../../src/protocol/index.ts';
-import type { Timeline } from '../../../../src/radio/timeline.ts';
 import { type Priority, REPORT_PIECE_BYTES } from '../../../../src/radio/transmit.ts';
 import type { MemberStatus } from '../../../../src/roles/index.ts';
-import type { FrameCounts } from '../../../../src/runtime/frame-counts.ts';
 import { noteOf, REASON_KEYS } from '../../../../src/runtime/logbook-text.ts';
 import { readWait } from '../../../../src/runtime/reason-text.ts';
 import type { Unchecked } from '../../../../src/runtime/received.ts';
@@ -24,22 +22,19 @@ import {
 } from '../../../../src/wire/report.ts';
 import { packCounts, packEvent, packState } from '../../../../src/wire/report-fields.ts';
 import { MAX_PARTS, type Report } from '../../../../src/wire/service-frames.ts';
+import type { LocalMember } from '../../open-telemetry.ts';
 import { UNTRACKED_FIELDS, withoutCountdowns } from '../../state-changes.ts';
 import { EventQueue } from './event-queue.ts';
 import { type Headline, headlineOf, newsOf, type ReportPriority } from './state-news.ts';
 import type { ReportTimes } from './times.ts';
 
-interface ReportSourceOptions {
+interface ReportSourceOptions
+  extends Pick<LocalMember, 'self' | 'timeline' | 'describe' | 'counts'> {
   readonly roster: Roster;
-  readonly self: MemberIndex;
   readonly gateway: MemberIndex;
   /** The version of Roost, if known. */
   readonly version?: string | undefined;
   readonly times: ReportTimes;
-  readonly timeline: Timeline;
-  /** Returns the current state (`Role.describe`). */
-  readonly describe: () => MemberStatus;
-  readonly counts: () => FrameCounts;
   /** Encodes a piece as a frame. Returns null while the member may not send. */
   readonly seal: (report: Report) => Uint8Array | null;
   /** Asks the radio to call `next` when it has room. */
@@ -79,11 +74,6 @@ export class ReportSource {
     this.options = options;
     this.codec = new ReportCodec(options.roster);
     this.countedAtMs = options.timeline.nowMs;
-  }
-
-  /** Events that were dropped. They are reported among the dropped frames as `event-unsent`. */
-  get unsent(): number {
-    return this.events.unsent;
   }
 
   /** Call when the state may have changed. */
@@ -203,7 +193,8 @@ export class ReportSource {
   private cutCounts(nowMs: number): Pieces {
     this.countedAtMs = nowMs;
     const { sent, heard, dropped } = this.options.counts();
-    const { unsent } = this;
+    // Dropped events are reported among the dropped frames.
+    const { unsent } = this.events;
     const all = unsent > 0 ? { ...dropped, 'event-unsent': unsent } : dropped;
     return this.cut(this.encode('counts', [packCounts({ sent, heard, dropped: all })]), 1);
   }

@@ -13,10 +13,6 @@ class Reassembler {
     const report = this.timed.push(from, boot, piece, 0);
     return typeof report === 'string' ? report : report.bytes;
   }
-
-  get incomplete(): number {
-    return this.timed.incomplete;
-  }
 }
 
 /** The pieces of a report whose bytes all are `mark`. */
@@ -66,13 +62,11 @@ describe('a report', () => {
     expect(reassembler.push(3, 1, b!)).toBe('odd');
     expect(reassembler.push(3, 2, otherA!)).toEqual(whole(2, 2));
     expect(reassembler.push(4, 1, otherA!)).toEqual(whole(2, 2));
-    expect(reassembler.incomplete).toBe(1);
   });
 
   it('with a lost fragment is evicted by later reports', () => {
     for (let number = 0; number < 5; number += 1)
       expect(reassembler.push(3, 1, pieces(number, 2)[0]!)).toBe('more');
-    expect(reassembler.incomplete).toBe(1);
     // The first was given up, so its last piece completes nothing.
     expect(reassembler.push(3, 1, pieces(0, 2)[1]!)).toBe('more');
     expect(reassembler.push(3, 1, pieces(1, 2)[1]!)).toEqual(whole(2, 1));

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { RefusalLog } from '../../../../firmware/telemetry/vda5050/message-errors.ts';
+import { refusalLog } from '../../../../firmware/telemetry/vda5050/message-errors.ts';
 
 beforeEach(() => {
   vi.useFakeTimers();
@@ -10,7 +10,7 @@ afterEach(() => {
 
 test('the first refusal is logged immediately, and later ones as a count', () => {
   const reported: string[] = [];
-  const refusals = new RefusalLog((message) => reported.push(message), 1000);
+  const refusals = refusalLog((message) => reported.push(message), 1000);
   for (let i = 0; i < 1000; i++) refusals.note(`nonsense ${i}`);
   expect(reported).toEqual(['nonsense 0']);
   vi.advanceTimersByTime(1000);

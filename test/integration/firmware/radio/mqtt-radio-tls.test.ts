@@ -3,8 +3,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { getCACertificates, setDefaultCACertificates } from 'node:tls';
 import { expect, onTestFinished, test } from 'vitest';
-import { readAuthority } from '../../../../firmware/mqtt/authority.ts';
-import { NO_CREDENTIALS } from '../../../../firmware/mqtt/broker-access.ts';
+import { NO_CREDENTIALS, readAuthority } from '../../../../firmware/mqtt/broker-access.ts';
 import { type MqttRadioOptions, openMqttRadio } from '../../../../firmware/radio/mqtt-radio.ts';
 import {
   type Air,

@@ -155,14 +155,17 @@ beforeEach(async () => {
     times: TIMES,
     timeline,
     clock: { wallMs: () => Date.now(), monoMs: () => performance.now() },
-    open: createTelemetry,
+    open: (options) =>
+      createTelemetry({
+        ...options,
+        timing: { stateEveryMs: 1000, firstRetryMs: 20, longestRetryMs: 50 },
+      }),
     wake() {
       const command = gateway.nextCommand();
       if (command) radio.send(radio.seal(P1, command));
     },
     onDrop: (reason) => void warnings.push(`drop ${reason}`),
     log: { info() {}, warn: (message) => void warnings.push(message) },
-    linkTiming: { stateEveryMs: 1000, firstRetryMs: 20, longestRetryMs: 50 },
   });
   radio.hearers.push((from, serviceFrame, boot) =>
     gateway.onServiceFrame(from, serviceFrame, boot),
