@@ -18,17 +18,14 @@ export function findMember(
   const robots = listedRobots(config.roster).map((robot) => robot.id);
   const pads = listedPads(config.roster).map((pad) => pad.id);
   const where = shownPath(config.file);
-  const isOther = role === 'robot' ? pads.includes(id) : role === 'pad' && robots.includes(id);
-  if (isOther) {
+  const members = [...robots, ...pads];
+  const candidates = role === 'robot' ? robots : role === 'pad' ? pads : members;
+  if (candidates.includes(id)) return memberOf(config.roster, id)!;
+  if (members.includes(id)) {
     const other = role === 'robot' ? 'pad' : 'robot';
-    const ids = role === 'robot' ? robots : pads;
-    const hint = `run ${commandFor(other, id)}, or specify a ${role}: ${ids.join(', ')}`;
+    const hint = `run ${commandFor(other, id)}, or specify a ${role}: ${candidates.join(', ')}`;
     throw configError(where, `'${id}' is a ${other}, not a ${role}`, hint);
   }
-  const member = memberOf(config.roster, id);
-  if (member !== null && [...robots, ...pads].includes(id)) return member;
-
-  const candidates = role === 'robot' ? robots : role === 'pad' ? pads : [...robots, ...pads];
   const names = new Map(config.names);
   // A caller that requires an ID may have been given a name.
   const near =

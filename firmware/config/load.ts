@@ -200,13 +200,9 @@ function subjectOf(path: string, inBoards: readonly Problem[]): string {
 /** Makes a path in the swarm file absolute. */
 type Find = (path: string) => string;
 
-interface Checked {
+interface Checked extends Pick<SwarmConfig, 'roster' | 'anonymous' | 'leaveMs'> {
   readonly file: SwarmFile;
-  readonly roster: Roster;
-  readonly anonymous: boolean;
   readonly real: SwarmBoards['boards'];
-  /** How long the slowest robot takes to be clear of a pad. */
-  readonly leaveMs: number;
 }
 
 function complete(

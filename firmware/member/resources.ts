@@ -5,6 +5,7 @@ import type { EndReason } from '../../hardware/program/messages.ts';
 import {
   atNewSlot,
   type Durable,
+  freshDurable,
   isRobot,
   type MemberIndex,
   memberId,
@@ -14,8 +15,8 @@ import type { LevelOverrides } from '../../src/roles/charging/index.ts';
 import type { BodyReport, Calendar, PadReport, RoleInput } from '../../src/roles/index.ts';
 import { hideCredentials } from '../../src/runtime/credentials.ts';
 import { DiskWatch } from '../../src/runtime/disk-watch.ts';
-import { isIntactState, stateStore } from '../../src/runtime/durable-file.ts';
-import type { Body, PadBody } from '../../src/runtime/ports.ts';
+import { decodeDurable, isIntactState, stateStore } from '../../src/runtime/durable-file.ts';
+import type { Body, PadBody, Random } from '../../src/runtime/ports.ts';
 import { type MakeBody, openBody } from '../body/open-body.ts';
 import { openPadMemory } from '../body/pad-memory.ts';
 import { nodeCrypto } from '../platform/crypto.ts';
@@ -26,11 +27,11 @@ import { MemberService } from '../service/member-service.ts';
 import type { ServiceStatus } from '../service/status.ts';
 import { memoryFolder } from '../settings/shared-id.ts';
 import type { SwarmConfig } from '../settings/swarm-config.ts';
-import { openFileStore } from '../store/file-store.ts';
+import { type FileStore, openFileStore } from '../store/file-store.ts';
+import { laterVersionError, StoreError } from '../store/store-error.ts';
 import { OutputBuffer } from '../telemetry/output/buffer.ts';
 import { PositionFilter } from '../telemetry/position-filter.ts';
 import { watchDeployment } from './deployment.ts';
-import { loadDurable } from './durable.ts';
 import { type BatteryMemory, openBatteryMemory, openLinkMemory } from './learned.ts';
 import type { MemberGroup } from './member-group.ts';
 import { MemberSettings, type Settings } from './member-settings.ts';
@@ -297,3 +298,44 @@ function withoutCredentials<Input extends RoleInput>(input: Input): Input {
   };
   return { ...input, report };
 }
+
+interface StartState {
+  readonly durable: Durable;
+  /** A warning for the operator, or null. */
+  readonly warning: string | null;
+}
+
+/**
+ * Loads the durable state that a member starts with, or creates a fresh one.
+ *
+ * A damaged file counts as a lost disk (S5): the member continues as one that has forgotten its
+ * votes and leases. The file is renamed, not overwritten, so that it can be inspected. A file from
+ * a later version is not damaged, and the member refuses to start. That throws a StoreError, as does a
+ * file that cannot be read.
+ */
+export function loadDurable(store: FileStore, id: string, random: Random): StartState {
+  const { path } = store;
+  const bytes = store.load();
+  const fresh = freshDurable(random.uint32() || 1);
+  if (bytes === null) return { durable: fresh, warning: null };
+  const loaded = decodeDurable(nodeCrypto, bytes);
+  if (loaded.state === 'intact') {
+    if (loaded.durable.boot < MAX_BOOT) return { durable: loaded.durable, warning: null };
+    throw new StoreError(
+      `${path}: ${id} has reached the limit of ${MAX_BOOT} starts; ` +
+        'give it a new ID, or give the swarm a new key and new state',
+    );
+  }
+  if (loaded.state === 'newer') throw laterVersionError(path, loaded.reason);
+  const keptPath = store.keepDamaged();
+  return {
+    durable: { ...fresh, standing: 'outsider' },
+    warning:
+      `${path} is damaged (${loaded.reason}) and was saved as ${keptPath}. ` +
+      `${id} is starting as a non-voting member: it has lost its state, so it can charge ` +
+      'but cannot vote or admit robots',
+  };
+}
+
+/** Frames carry the boot number in 16 bits. */
+const MAX_BOOT = 0xffff;

@@ -67,7 +67,7 @@ export function openClusterLink(
   { openLink = openBrokerLink, timers = systemTimers }: ClusterPlatform = {},
 ): ClusterLink {
   const urls = [options.url].flat();
-  if (isCluster(urls)) return new MovingLink(urls, options, openLink, timers);
+  if (isCluster(urls)) return new MovingLink(options, { openLink, timers });
   const attempt = Promise.withResolvers<void>();
   const link = openLink({
     ...options,
@@ -131,8 +131,7 @@ export function openToolLink(
 class MovingLink implements ClusterLink {
   private readonly urls: readonly string[];
   private readonly options: ClusterLinkOptions;
-  private readonly openLink: OpenLink;
-  private readonly timers: Timers;
+  private readonly platform: Required<ClusterPlatform>;
   private readonly firstRetryMs: number;
   private readonly fullTimeoutMs: number;
   /** By node, since each attempt opens a new link. */
@@ -152,17 +151,11 @@ class MovingLink implements ClusterLink {
   private search = Promise.withResolvers<void>();
   private searchStartMs = performance.now();
 
-  constructor(
-    urls: readonly string[],
-    options: ClusterLinkOptions,
-    openLink: OpenLink,
-    timers: Timers,
-  ) {
-    this.urls = urls;
+  constructor(options: ClusterLinkOptions, platform: Required<ClusterPlatform>) {
+    this.urls = [options.url].flat();
     this.options = options;
-    this.openLink = openLink;
-    this.timers = timers;
-    this.refusals = urls.map(() => new Refusals());
+    this.platform = platform;
+    this.refusals = this.urls.map(() => new Refusals());
     this.firstRetryMs = options.timing?.firstRetryMs ?? FIRST_RETRY_MS;
     this.fullTimeoutMs = options.timing?.connectTimeoutMs ?? CONNECT_TIMEOUT_MS;
     this.retryMs = this.firstRetryMs;
@@ -208,7 +201,7 @@ class MovingLink implements ClusterLink {
     };
     this.setTimer(timeoutMs, onTimeout);
     options.onProgress?.();
-    this.link = this.openLink({
+    this.link = this.platform.openLink({
       ...options,
       url,
       refusals: this.refusals[node]!,
@@ -266,8 +259,8 @@ class MovingLink implements ClusterLink {
   }
 
   private setTimer(delayMs: number, callback: () => void): void {
-    if (this.timer !== null) this.timers.clearTimeout(this.timer);
-    this.timer = this.timers.setTimeout(callback, delayMs);
+    if (this.timer !== null) this.platform.timers.clearTimeout(this.timer);
+    this.timer = this.platform.timers.setTimeout(callback, delayMs);
   }
 
   /** A closed link makes no more callbacks, and does not reconnect. */
@@ -275,7 +268,7 @@ class MovingLink implements ClusterLink {
     const { link, timer } = this;
     this.link = null;
     this.timer = null;
-    if (timer !== null) this.timers.clearTimeout(timer);
+    if (timer !== null) this.platform.timers.clearTimeout(timer);
     await link?.close();
   }
 }

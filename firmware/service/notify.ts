@@ -69,6 +69,7 @@ export function watchdogMs(env: Environment, pid: number = process.pid): number 
  * A firing timeout proves only that the event loop runs. A member that lost its own timer would
  * still do nothing, so `stalled` is checked before each feed. After a freeze everything is briefly
  * late, so a stalled service is checked again soon.
+ *
  * Feeds now and periodically, without keeping the process alive. Returns a stop function.
  */
 export function feedWatchdog({ timeoutMs, stalled, feed, onStall }: WatchdogOptions): () => void {

@@ -21,12 +21,11 @@ import type { SwarmConfig } from '../../settings/swarm-config.ts';
 import { type FileStore, type FileStoreOptions, openFileStore } from '../../store/file-store.ts';
 import { laterVersionError } from '../../store/store-error.ts';
 
-interface MemberSlotsOptions extends Pick<LedgerFileOptions, 'files' | 'timers'> {
+interface MemberSlotsOptions
+  extends Pick<LedgerFileOptions, 'files' | 'timers' | 'random' | 'log'> {
   readonly config: SwarmConfig;
   readonly self: MemberIndex;
-  readonly log: Log;
   readonly clock: Clock;
-  readonly random: Random;
   readonly codec: FrameCodec;
   readonly makeTimer: (fire: () => void) => Timer;
   readonly send: (frame: Uint8Array) => void;

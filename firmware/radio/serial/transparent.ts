@@ -181,6 +181,7 @@ const MAX_POLLS = 1200;
  *
  * A high pin means that the module's buffer is empty, not that the frame has left the antenna. The
  * transmit queue therefore also computes the air time, and waits for the later of the two.
+ *
  * Call it when the module gets a frame. Returns a function that stops polling.
  */
 function awaitIdle(port: Port, line: InputLine, timeline: Timeline, onIdle: () => void) {

@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { loadDurable } from '../../../firmware/member/durable.ts';
+import { loadDurable } from '../../../firmware/member/resources.ts';
 import { openLedgerFile } from '../../../firmware/member/slots/member-slots.ts';
 import { openFileStore } from '../../../firmware/store/file-store.ts';
 import { StoreError } from '../../../firmware/store/store-error.ts';

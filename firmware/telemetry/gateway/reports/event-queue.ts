@@ -5,9 +5,11 @@
  * full, the oldest of the least important events is dropped and counted, which explains the gap.
  */
 
+import type { Priority } from '../../../../src/radio/transmit.ts';
 import { rowOf, type WordTable } from '../../../../src/runtime/received.ts';
 import type { EventName, TraceRecord } from '../../../../src/runtime/trace.ts';
-import type { ReportPriority } from './state-news.ts';
+
+export type ReportPriority = Exclude<Priority, 'command'>;
 
 interface WaitingEvent {
   readonly record: TraceRecord;

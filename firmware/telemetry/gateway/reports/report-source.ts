@@ -24,8 +24,7 @@ import { packCounts, packEvent, packState } from '../../../../src/wire/report-fi
 import { MAX_PARTS, type Report } from '../../../../src/wire/service-frames.ts';
 import type { LocalMember } from '../../open-telemetry.ts';
 import { UNTRACKED_FIELDS, withoutCountdowns } from '../../state-changes.ts';
-import { EventQueue } from './event-queue.ts';
-import { type Headline, headlineOf, newsOf, type ReportPriority } from './state-news.ts';
+import { EventQueue, type ReportPriority } from './event-queue.ts';
 import type { ReportTimes } from './times.ts';
 
 interface ReportSourceOptions
@@ -142,14 +141,10 @@ export class ReportSource {
   /** The priority of a new state that should not wait for the routine one, if it may begin now. */
   private news(): ReportPriority | null {
     const { sending } = this;
-    this.latest ??= this.headlineOf(this.options.describe());
+    this.latest ??= headlineOf(this.options, this.options.describe());
     const news = newsOf(this.latest, this.headline);
     if (news === null || sending === null || PASSES[news] > PASSES[sending.priority]) return news;
     return news === sending.priority && sending.pieces.isRepeating ? news : null;
-  }
-
-  private headlineOf(state: MemberStatus): Headline {
-    return headlineOf(memberId(this.options.roster, this.options.self), state);
   }
 
   /** Begins nothing if the state is unchanged and was sent recently. */
@@ -165,7 +160,7 @@ export class ReportSource {
     if (bytes && !isDue && this.shown && equalBytes(bytes, this.shown)) return;
     this.shown = bytes;
     this.shownAtMs = nowMs;
-    this.headline = this.latest = this.headlineOf(state);
+    this.headline = this.latest = headlineOf(this.options, state);
     const pieces = this.cut(encode({ ...state, ...this.takeVersion(nowMs) }), PASSES[priority]);
     this.state = { pieces, priority };
   }
@@ -267,6 +262,33 @@ export class ReportSource {
       if (this.isUp) this.review();
     });
   }
+}
+
+/** What an owner sees of a member at a glance. */
+interface Headline {
+  /** By code, because a text may contain a live reading. */
+  readonly alarms: readonly string[];
+  readonly rest: string;
+}
+
+function headlineOf({ roster, self }: ReportSourceOptions, state: MemberStatus): Headline {
+  const id = memberId(roster, self);
+  const { phase, place, held, disabled, parkedBy, standby } = state;
+  const { leader, fault, alarms = [], pads } = state;
+  const requests = state.requests?.map(({ transaction, status }) => [transaction, status]);
+  const activity = [phase, place, held, disabled, parkedBy, standby, state.available, requests];
+  const isInCharge = (pad: string): boolean => pad === id || leader === id;
+  const services = pads.map(({ pad, service }) => isInCharge(pad) && service);
+  return {
+    alarms: [...(fault ? ['fault'] : []), ...alarms.map(({ code, pad }) => `${code} ${pad}`)],
+    rest: JSON.stringify([...activity, leader === id, services]),
+  };
+}
+
+/** How urgent a state is. `sent` is null before the first. Null if only details can differ. */
+function newsOf(now: Headline, sent: Headline | null): ReportPriority | null {
+  if (now.alarms.some((alarm) => !sent?.alarms.includes(alarm))) return 'alarm';
+  return now.rest === sent?.rest && now.alarms.length === sent.alarms.length ? null : 'change';
 }
 
 /** Reasons travel as text, so only those that the logbook shows are worth air time. */
