@@ -10,10 +10,9 @@ type Exists = (path: string) => boolean;
 interface Context {
   readonly exists: Exists;
   readonly presets: readonly string[];
-  readonly isValid: (entry: BatteryField) => boolean;
 }
 
-const MEMBER: Context = { exists: () => false, presets: [], isValid: () => true };
+const MEMBER: Context = { exists: () => false, presets: [] };
 
 export function chemistryNamed(name: unknown): string | undefined {
   if (typeof name !== 'string') return undefined;

@@ -129,7 +129,7 @@ function entriesIn(description: Description, id: string): BatteryField[] {
   const pathOf = (log: string): string =>
     folder === null ? log : shownPath(resolve(folder, log.replaceAll('%id', id)));
   const exists = (path: string): boolean => path !== '' && existsSync(pathOf(path));
-  const entries = batteryEntries(value, { exists, presets: Object.keys(BATTERY_PRESETS), isValid });
+  const entries = batteryEntries(value, { exists, presets: Object.keys(BATTERY_PRESETS) });
   if (entries === null)
     refuse(description, `battery cannot be ${describe(value)}`, `specify ${CHOICES}`);
   if (entries.filter(([key]) => key === 'log').length > 1)
@@ -141,18 +141,6 @@ function entriesIn(description: Description, id: string): BatteryField[] {
       key === 'log' && typeof given === 'string' && given !== '' ? pathOf(given) : given,
     ];
   });
-}
-
-function isValid([key, value]: BatteryField): boolean {
-  // Voltages can be checked only together with the other properties.
-  if (/^(?:empty|full|charger)Volts$/.test(key)) return typeof value === 'number';
-  try {
-    parseScenario(JSON.stringify({ battery: { [key]: value } }), '');
-    return true;
-  } catch (error) {
-    if (error instanceof ConfigError) return false;
-    throw error;
-  }
 }
 
 function read(layers: readonly Layer[]): Battery {
