@@ -3,9 +3,9 @@
  * may publish there, so the message is signed with the swarm key.
  */
 
+import { timingSafeEqual } from 'node:crypto';
 import { parseJson, valueAt } from '../../src/common/json.ts';
 import { FLAG, fields, oneOf, TEXT } from '../../src/common/shape.ts';
-import { equalBytes } from '../../src/wire/bytes.ts';
 import { type KeyRing, type RingKey, sendingKey } from '../../src/wire/keyring.ts';
 import { nodeCrypto } from '../platform/crypto.ts';
 import { attempt } from '../platform/errors.ts';
@@ -49,8 +49,10 @@ export function parseReport(
   if (message === undefined || !isNumbering(members)) return null;
   const report = { members, isGiven: message.given, isDeployed: message.deployed };
   const claimed = utf8.encode(message.signature);
-  const isSignedWith = ({ key }: RingKey): boolean =>
-    equalBytes(utf8.encode(signatureOf(report, by, key)), claimed);
+  const isSignedWith = ({ key }: RingKey): boolean => {
+    const expected = utf8.encode(signatureOf(report, by, key));
+    return claimed.length === expected.length && timingSafeEqual(claimed, expected);
+  };
   // Members with deeply nested unknown fields cannot be encoded.
   return attempt(() => ring.keys.some(isSignedWith)) ? report : null;
 }
