@@ -18,7 +18,7 @@ export {
   swarmCommand,
 } from './platform/command-line.ts';
 export { nodeCrypto, nodeKeyWrap } from './platform/crypto.ts';
-export { BoardError, UserError } from './platform/errors.ts';
+export { attempt, BoardError, realPath, UserError } from './platform/errors.ts';
 export {
   createLog,
   journalText,
@@ -29,5 +29,5 @@ export {
 export { oldestNode, pinnedNode, version } from './platform/manifest.ts';
 export { realTimeline } from './platform/timeline.ts';
 export { clockTimer } from './platform/timer.ts';
-export { ConfigError, configError } from './settings/config-error.ts';
+export { ConfigError, configError, unlessInvalid } from './settings/config-error.ts';
 export { StoreError } from './store/store-error.ts';

@@ -1,5 +1,7 @@
 /** Errors that a command prints without a stack trace, and errors that do not matter. */
 
+import { realpathSync } from 'node:fs';
+
 /** An error whose message is written for the user: what failed, where, and how to fix it. */
 export class UserError extends Error {
   override readonly name = 'UserError';
@@ -24,4 +26,9 @@ export function attempt<T>(act: () => T): T | null {
   } catch {
     return null;
   }
+}
+
+/** The path without links, or the path itself if it does not exist. */
+export function realPath(path: string): string {
+  return attempt(() => realpathSync(path)) ?? path;
 }

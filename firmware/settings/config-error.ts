@@ -56,3 +56,9 @@ export function orConfigError<T>(read: () => T): T | ConfigError {
     throw error;
   }
 }
+
+/** Null if `read` throws a ConfigError. */
+export function unlessInvalid<T>(read: () => T): T | null {
+  const result = orConfigError(read);
+  return result instanceof ConfigError ? null : result;
+}

@@ -2,14 +2,13 @@
 
 import { connect } from 'node:net';
 import type { SwarmConfig } from '../../firmware/config/index.ts';
-import { swarmCommand } from '../../firmware/index.ts';
+import { swarmCommand, unlessInvalid } from '../../firmware/index.ts';
 import type { BrokerAddress } from '../../firmware/mqtt/index.ts';
 import { TCP_OPTIONS } from '../../firmware/mqtt/index.ts';
 import { isLoopbackHost } from '../../firmware/radio/index.ts';
 import { hubOutageEffect, onlyBrokerEffect } from '../../monitor/host/hub-role.ts';
 import { openTargets } from '../../monitor/host/notify-targets.ts';
 import { mainBroker, usesHub } from '../broker/hub-settings.ts';
-import { unlessInvalid } from '../swarm-file/attempt.ts';
 import { installation, installedMember } from './board/installed.ts';
 import { ok, type Row, warn } from './row.ts';
 

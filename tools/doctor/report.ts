@@ -4,10 +4,10 @@ import { accessSync, constants, existsSync, readFileSync, statSync, writeFileSyn
 import { dirname, resolve } from 'node:path';
 import * as z from 'zod';
 import { loadSwarm, resolveMemberId, sshAddressOf } from '../../firmware/config/index.ts';
+import { unlessInvalid } from '../../firmware/index.ts';
 import { EXIT, ExitError, usageError } from '../cli/errors.ts';
 import { say } from '../cli/say.ts';
 import { openShell } from '../shell/open-shell.ts';
-import { unlessInvalid } from '../swarm-file/attempt.ts';
 import { diagnose, type Options, printRows, swarmFileOf } from './action.ts';
 import { installation } from './board/installed.ts';
 import type { ReportSource } from './report/machine.ts';

@@ -2,11 +2,10 @@
 
 import { existsSync } from 'node:fs';
 import { boardOf, loadZones, resolveMemberId } from '../../firmware/config/index.ts';
-import { commandFor, swarmCommand } from '../../firmware/index.ts';
+import { commandFor, swarmCommand, unlessInvalid } from '../../firmware/index.ts';
 import { type ExitError, usageError } from '../cli/errors.ts';
 import { say } from '../cli/say.ts';
 import { PATIENCE_MS } from '../logs/options.ts';
-import { unlessInvalid } from '../swarm-file/attempt.ts';
 import { allZones } from '../swarm-file/swarm-file.ts';
 import type { FlashOptions } from './context.ts';
 

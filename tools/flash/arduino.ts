@@ -5,12 +5,12 @@
 
 import { bodyOf } from '../../firmware/body/index.ts';
 import { findMember, serialLink, shownPath } from '../../firmware/config/index.ts';
+import { realPath } from '../../firmware/index.ts';
 import { describe, type Identity, OWN_FIRMWARE } from '../../hardware/link/identity.ts';
 import { holderOf, type PortHolder } from '../../hardware/serial/port-holder.ts';
 import { confirmation } from '../cli/confirm.ts';
 import { EXIT, ExitError, usageError } from '../cli/errors.ts';
 import { FlashError, unlessInterrupted } from '../shell/flash-error.ts';
-import { realPath } from '../swarm-file/attempt.ts';
 import { selectedZone } from '../swarm-file/swarm-file.ts';
 import { openBoardPort } from './arduino/port.ts';
 import { probeFirmware } from './arduino/probe.ts';

@@ -10,12 +10,11 @@ import {
   shownPath,
   writeNewSecret,
 } from '../../firmware/config/index.ts';
-import { ConfigError } from '../../firmware/index.ts';
+import { ConfigError, unlessInvalid } from '../../firmware/index.ts';
 import { RELEASE_KEY_FILE } from '../../firmware/update/index.ts';
 import { hasGeneratedCredentials, tokensPath, usesHub } from '../broker/hub-settings.ts';
 import { brokerUsers } from '../broker/mosquitto/users.ts';
 import { EXIT, ExitError } from '../cli/errors.ts';
-import { unlessInvalid } from '../swarm-file/attempt.ts';
 import { masterPathBeside } from './master.ts';
 
 /** If `error` is about one missing secret, returns an error that also names the others. */

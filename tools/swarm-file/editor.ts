@@ -12,9 +12,8 @@ import {
   type SwarmConfig,
   valueAt,
 } from '../../firmware/config/index.ts';
-import { ConfigError } from '../../firmware/index.ts';
+import { ConfigError, unlessInvalid } from '../../firmware/index.ts';
 import { writeAtomically } from '../../firmware/store/index.ts';
-import { unlessInvalid } from './attempt.ts';
 import { appendEntry, withLineFeeds, withoutKey, withValue } from './yaml-text.ts';
 
 const BOM = '\uFEFF';

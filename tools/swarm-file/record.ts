@@ -9,8 +9,8 @@
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { decodeText, isSshTemplate } from '../../firmware/config/index.ts';
+import { attempt } from '../../firmware/index.ts';
 import { writeAtomically } from '../../firmware/store/index.ts';
-import { orNull } from './attempt.ts';
 
 export const RECORD_FILE = 'swarm.deployed';
 
@@ -41,7 +41,7 @@ export function recordPath(swarmFile: string): string {
 
 /** Empty if the file is missing or unreadable. */
 export function readRecord(swarmFile: string): DeploymentRecord {
-  return new DeploymentRecord(orNull(() => decodeText(readFileSync(recordPath(swarmFile)))) ?? '');
+  return new DeploymentRecord(attempt(() => decodeText(readFileSync(recordPath(swarmFile)))) ?? '');
 }
 
 /** Throws if the file needs a change and cannot be written. */

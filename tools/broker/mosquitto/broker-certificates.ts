@@ -5,9 +5,8 @@ import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { isIP } from 'node:net';
 import { join } from 'node:path';
 import { type SwarmConfig, shownPath, writeNewSecret } from '../../../firmware/config/index.ts';
-import { UserError } from '../../../firmware/index.ts';
+import { attempt, UserError } from '../../../firmware/index.ts';
 import { writeAtomically } from '../../../firmware/store/index.ts';
-import { orNull } from '../../swarm-file/attempt.ts';
 import { issue } from './issue.ts';
 import type { CertificateRequest, KeyPair } from './issue-openssl.ts';
 
@@ -156,12 +155,12 @@ function renewalReasons(pair: StoredPair, nowMs: number): string[] {
 
 function readPair(folder: string, name: 'ca' | 'server'): StoredPair {
   const [certificateFile, keyFile] = [join(folder, `${name}.crt`), join(folder, `${name}.key`)];
-  const key = orNull(() => readFileSync(keyFile));
+  const key = attempt(() => readFileSync(keyFile));
   return {
     certificateFile,
     keyFile,
-    certificate: orNull(() => new X509Certificate(readFileSync(certificateFile))) ?? undefined,
-    key: key !== null && orNull(() => createPrivateKey(key)) ? key.toString() : undefined,
+    certificate: attempt(() => new X509Certificate(readFileSync(certificateFile))) ?? undefined,
+    key: key !== null && attempt(() => createPrivateKey(key)) ? key.toString() : undefined,
   };
 }
 

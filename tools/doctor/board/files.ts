@@ -5,12 +5,12 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { orNull } from '../../swarm-file/attempt.ts';
+import { attempt } from '../../../firmware/index.ts';
 
 /** The file's trimmed text; null if it cannot be read. */
 export function textOf(root: string, path: string): string | null {
   // Device tree strings end with a NUL byte.
-  return orNull(() => readFileSync(join(root, path), 'utf8').replaceAll('\0', '').trim());
+  return attempt(() => readFileSync(join(root, path), 'utf8').replaceAll('\0', '').trim());
 }
 
 /** Null if the file cannot be read or does not hold a number. */
@@ -23,7 +23,7 @@ export function numberOf(root: string, path: string): number | null {
 
 /** The sorted entries of a folder; empty if the folder does not exist. */
 export function namesIn(root: string, folder: string): string[] {
-  return orNull(() => readdirSync(join(root, folder)).sort()) ?? [];
+  return attempt(() => readdirSync(join(root, folder)).sort()) ?? [];
 }
 
 /** Runs a program and returns its output, or null if it is missing or fails. */

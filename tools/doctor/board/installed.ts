@@ -5,7 +5,7 @@
 
 import { readlinkSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { orNull } from '../../swarm-file/attempt.ts';
+import { attempt } from '../../../firmware/index.ts';
 import { ok, type Row, warn } from '../row.ts';
 import { textOf } from './files.ts';
 
@@ -102,7 +102,7 @@ export function runningRow(root: string): Row | null {
 }
 
 function releaseOf(root: string, name: 'current' | 'previous'): string | null {
-  return orNull(() => basename(readlinkSync(join(root, 'opt/roost', name, 'release'))));
+  return attempt(() => basename(readlinkSync(join(root, 'opt/roost', name, 'release'))));
 }
 
 function pairsOf(text: string | null): Record<string, string | undefined> {

@@ -1,8 +1,8 @@
 /** Checks what the kernel reports: memory, watchdog, serial consoles, the model and the time. */
 
 import { basename, join } from 'node:path';
+import { realPath } from '../../../firmware/index.ts';
 import { formatCount } from '../../../src/common/format.ts';
-import { realPath } from '../../swarm-file/attempt.ts';
 import { ok, type Row, warn } from '../row.ts';
 import { namesIn, type QueryProgram, textOf } from './files.ts';
 

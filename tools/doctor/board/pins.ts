@@ -1,7 +1,7 @@
 /** Checks that a board's GPIO pins, I2C buses, sensors and serial ports exist and can be opened. */
 
 import { join } from 'node:path';
-import { realPath } from '../../swarm-file/attempt.ts';
+import { realPath } from '../../../firmware/index.ts';
 import { mayOpen as canOpen, type MayOpen } from '../machine.ts';
 import { failed, ok, type Row, warn } from '../row.ts';
 import { namesIn, numberOf, textOf } from './files.ts';

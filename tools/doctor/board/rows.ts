@@ -2,9 +2,9 @@
 
 import { execFileSync } from 'node:child_process';
 import { IDENTICAL_ID, type SwarmConfig } from '../../../firmware/config/index.ts';
+import { attempt } from '../../../firmware/index.ts';
 import { radioDevice } from '../../../firmware/radio/index.ts';
 import { systemNeedsOf } from '../../shell/system-needs.ts';
-import { orNull } from '../../swarm-file/attempt.ts';
 import type { Row } from '../row.ts';
 import { diskRow, rootRow } from './disk.ts';
 import { evidenceRow, readEvidence } from './evidence.ts';
@@ -55,7 +55,7 @@ const PROGRAM_TIMEOUT_MS = 2000;
 
 export const queryProgram: QueryProgram = (program, args) => {
   const options = { encoding: 'utf8', timeout: PROGRAM_TIMEOUT_MS } as const;
-  return orNull(() =>
+  return attempt(() =>
     execFileSync(program, args, { ...options, stdio: ['ignore', 'pipe', 'ignore'] }),
   );
 };

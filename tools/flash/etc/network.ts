@@ -9,8 +9,8 @@ import {
   parseSource,
   valueAt,
 } from '../../../firmware/config/index.ts';
+import { attempt } from '../../../firmware/index.ts';
 import { linksIn, type Transport } from '../../../firmware/radio/index.ts';
-import { orNull } from '../../swarm-file/attempt.ts';
 import { SWARM_FILE } from './etc-files.ts';
 
 export interface Network {
@@ -33,7 +33,7 @@ export type ReadEtc = (path: string) => Promise<string | null>;
 /** Null for a board without a readable swarm file. */
 export async function networkOf(id: string, read: ReadEtc): Promise<Network | null> {
   const text = (await read(SWARM_FILE)) ?? '';
-  const swarm = orNull(() => parseSource(text, SWARM_FILE).value);
+  const swarm = attempt(() => parseSource(text, SWARM_FILE).value);
   if (valueAt(swarm, ['radio']) === undefined) return null;
   const named = async (...setting: string[]): Promise<string | null> => {
     const path = valueAt(swarm, setting);

@@ -9,6 +9,7 @@ import {
   withoutSecrets,
 } from '../../../firmware/config/index.ts';
 import type { ConfigError } from '../../../firmware/index.ts';
+import { unlessInvalid } from '../../../firmware/index.ts';
 import {
   changedSettings,
   type HubTarget,
@@ -16,7 +17,6 @@ import {
   type Settings,
   usesHub,
 } from '../../broker/hub-settings.ts';
-import { unlessInvalid } from '../../swarm-file/attempt.ts';
 import { Editor } from '../../swarm-file/editor.ts';
 import { allZones, type SwarmFile, textOf, writtenSettings } from '../../swarm-file/swarm-file.ts';
 import { flowText } from '../../swarm-file/yaml-text.ts';

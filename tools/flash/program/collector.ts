@@ -15,8 +15,8 @@ import {
   type SwarmConfig,
   shownPath,
 } from '../../../firmware/config/index.ts';
+import { attempt, realPath } from '../../../firmware/index.ts';
 import { formatBytes } from '../../../src/common/format.ts';
-import { orNull, realPath } from '../../swarm-file/attempt.ts';
 import { recordPath } from '../../swarm-file/record.ts';
 import type { FileNote, ProgramNotes, Reason } from './notes.ts';
 import { PrivateFiles, type SecretSources } from './private-files.ts';
@@ -129,7 +129,7 @@ export class Collector {
 
   /** Follows links. Null if nothing is there. */
   stat(path: string): Stats | null {
-    return orNull(() => statSync(resolve(this.folder, path)));
+    return attempt(() => statSync(resolve(this.folder, path)));
   }
 
   /**

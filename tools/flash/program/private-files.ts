@@ -15,10 +15,10 @@ import {
   type SwarmConfig,
   secretText,
 } from '../../../firmware/config/index.ts';
+import { attempt, realPath } from '../../../firmware/index.ts';
 import { MONITOR_USER } from '../../../firmware/mqtt/index.ts';
 import { brokerUrlsOf, NOTIFY_FILE } from '../../broker/hub-settings.ts';
 import { masterPathBeside } from '../../keys/master.ts';
-import { orNull, realPath } from '../../swarm-file/attempt.ts';
 import {
   CONTENTS,
   gravest,
@@ -251,9 +251,9 @@ function latin1(text: string): string {
 /** Empty if the file is missing, unreadable or too large for a secret. */
 function readSmall(path: string): Buffer {
   // Most members have no key file of their own.
-  const stats = orNull(() => statSync(path));
+  const stats = attempt(() => statSync(path));
   const isSmall = stats?.isFile() && stats.size <= MAX_SECRET_BYTES;
-  return (isSmall && orNull(() => readFileSync(path))) || Buffer.alloc(0);
+  return (isSmall && attempt(() => readFileSync(path))) || Buffer.alloc(0);
 }
 
 /**
@@ -266,12 +266,12 @@ function nearbyFiles(root: string): NearbyFile[] {
   const folders = [root];
   let count = 0;
   for (const folder of folders) {
-    const entries = orNull(() => readdirSync(folder, { withFileTypes: true })) ?? [];
+    const entries = attempt(() => readdirSync(folder, { withFileTypes: true })) ?? [];
     if (folder !== root && entries.length > MAX_ENTRIES_PER_FOLDER) continue;
     for (const entry of entries.sort((a, b) => (a.name < b.name ? -1 : 1))) {
       const path = join(folder, entry.name);
       if (entry.isDirectory() && !SKIPPED.test(entry.name)) folders.push(path);
-      const stats = orNull(() => statSync(path));
+      const stats = attempt(() => statSync(path));
       if (stats?.isFile()) files.push({ path, mode: stats.mode });
     }
     count += entries.length + 1;
@@ -294,7 +294,7 @@ function gzipHead(content: Buffer): Buffer | null {
   if (content[0] !== 0x1f || content[1] !== 0x8b) return null;
   const head = content.subarray(0, GZIP_HEAD_BYTES);
   // The first bytes may have matched by chance.
-  return orNull(() => gunzipSync(head, { finishFlush: constants.Z_SYNC_FLUSH }));
+  return attempt(() => gunzipSync(head, { finishFlush: constants.Z_SYNC_FLUSH }));
 }
 
 /** Whether a zip file lists an entry with the name of one of Roost's secrets. */

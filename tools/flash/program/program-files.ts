@@ -12,11 +12,11 @@ import {
   type SwarmConfig,
   shownPath,
 } from '../../../firmware/config/index.ts';
+import { unlessInvalid } from '../../../firmware/index.ts';
 import { sha256 } from '../../../firmware/update/index.ts';
 import { parseObject } from '../../../src/common/json.ts';
 import { allRobots } from '../../../src/protocol/index.ts';
 import { byPath } from '../../release/sums.ts';
-import { unlessInvalid } from '../../swarm-file/attempt.ts';
 import { selectedZones } from '../../swarm-file/swarm-file.ts';
 import { Collector, type ProgramFile } from './collector.ts';
 import {
