@@ -41,10 +41,17 @@ export async function run(typed: string, command: OperatorCommand): Promise<void
     members: involvedMembers(zones, target),
   });
   const failure = await whyNotReady(swarm);
-  const sent = verb === 'resume' ? resumeVerbOf(swarm.view().robots[target.id]) : verb;
+  const robot = swarm.view().robots[target.id];
+  const sent = verb === 'resume' ? resumeVerbOf(robot) : verb;
   const charge = chargeFields(zones[0]!, command);
-  let reply =
-    failure ?? (await deliver(swarm, target, { ...command, verb: sent, moved, timeoutMs, charge }));
+  const send = (name: typeof sent): Promise<Reply> =>
+    deliver(swarm, target, { ...command, verb: name, moved, timeoutMs, charge });
+  let reply = failure ?? (await send(sent));
+  // Over a radio, a state follows its change late, and may not show yet that the robot is disabled.
+  if (sent === 'resume' && robot?.via && reply.outcome === 'refused') {
+    const enabled = await send('enable');
+    if (enabled.outcome === 'ok') reply = enabled;
+  }
   if (command.wait) reply = await awaitResult(swarm, target, reply, { ...charge, timeoutMs });
   const planned = charge.until && `has a deadline in ${formatDuration(parseTime(charge.until)!)}`;
   printReply(target, reply, { ...command, accepted: planned ?? accepted });
