@@ -1,13 +1,10 @@
 /** Shows the access that the monitor grants this page, with a form for entering a token. */
+
 import { useId, useRef, useState } from 'preact/hooks';
-import type { Access } from './access.ts';
-import type { Store } from './store.ts';
+import { access } from './access.ts';
+import { store } from './store.ts';
 
-interface Props {
-  readonly access: Access;
-}
-
-export function AccessControl({ store, access }: Props & { readonly store: Store }) {
+export function AccessControl() {
   const dialog = useRef<HTMLDialogElement>(null);
   const [openings, setOpenings] = useState(0);
   const title = useId();
@@ -34,24 +31,24 @@ export function AccessControl({ store, access }: Props & { readonly store: Store
       >
         <h2 id={title}>Access token</h2>
         {/* The key discards the text and the error of an earlier attempt. */}
-        <TokenForm key={openings} access={access} onDone={close} onCancel={close} />
+        <TokenForm key={openings} onDone={close} onCancel={close} />
       </dialog>
     </>
   );
 }
 
 /** Replaces the whole page while the monitor shows it nothing. */
-export function SignIn({ access }: Props) {
+export function SignIn() {
   return (
     <main class="sign-in">
       <h1>Roost needs an access token</h1>
-      <AccessNotice access={access} />
-      <TokenForm access={access} />
+      <AccessNotice />
+      <TokenForm />
     </main>
   );
 }
 
-export function AccessNotice({ access }: Props) {
+export function AccessNotice() {
   const problem = access.problem.value;
   if (problem === null) return null;
   return (
@@ -61,12 +58,12 @@ export function AccessNotice({ access }: Props) {
   );
 }
 
-interface TokenProps extends Props {
+interface TokenProps {
   readonly onDone?: () => void;
   readonly onCancel?: () => void;
 }
 
-export function TokenForm({ access, onDone, onCancel }: TokenProps) {
+export function TokenForm({ onDone, onCancel }: TokenProps) {
   const [text, setText] = useState('');
   const [isBusy, setBusy] = useState(false);
   const [problem, setProblem] = useState<string | null>(null);

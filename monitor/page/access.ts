@@ -6,6 +6,7 @@
  * a new tab. A token in the URL (`#token=...`) is removed immediately, so that it does not end up in
  * a bookmark or on a screen.
  */
+
 import { computed, type ReadonlySignal, signal } from '@preact/signals';
 import {
   type CommandAnswer,
@@ -15,6 +16,7 @@ import {
 } from '../view/wire.ts';
 import { errorOf, failed, interpretResponse } from './command-answer.ts';
 import { NOT_RESPONDING } from './live.ts';
+import { withStorage } from './storage.ts';
 
 /** Where releases up to 0.6.0 stored the token. */
 const STORAGE_KEY = 'roost-token';
@@ -29,161 +31,146 @@ interface Reply {
   readonly text: string;
 }
 
-export interface Access {
-  /** Null until the monitor has answered. */
-  readonly session: ReadonlySignal<Session | null>;
-  /** Whether the monitor has accepted a token that can command. */
-  readonly hasToken: ReadonlySignal<boolean>;
-  /** Whether the monitor shows this page nothing without a token. */
-  readonly isLocked: ReadonlySignal<boolean>;
-  /** Why the monitor refused the page or the token in its address, or null. */
-  readonly problem: ReadonlySignal<string | null>;
-  /** Takes a token or a whole link. Resolves to the reason for a failure, or null. */
-  signIn(text: string): Promise<string | null>;
-  /** Resolves to the reason why the access has not ended, or null. */
-  signOut(): Promise<string | null>;
-  /** Asks the monitor for the page's access again. */
-  renew(): Promise<unknown>;
-  /** Like `fetch`, with the token. `path` is relative to the page. */
-  fetch(path: string, init: RequestInit): Promise<Response>;
-  /** A GET request. Null if the monitor does not respond in time. */
-  request(path: string): Promise<Reply | null>;
-  /** Sends a command and returns its outcome. Never throws. */
-  command(request: CommandRequest): Promise<CommandAnswer>;
-}
+const session = signal<Session | null>(null);
+const problem = signal<string | null>(null);
+/** An accepted token for which the browser keeps no cookie. It lasts until the page is closed. */
+let kept: string | null = null;
+/** A token from the address, until the monitor has judged it. */
+let linked = withStorage((storage) => storage.getItem(STORAGE_KEY));
 
-export function openAccess(window: Window): Access {
-  const session = signal<Session | null>(null);
-  const problem = signal<string | null>(null);
-  /** An accepted token for which the browser keeps no cookie. It lasts until the page is closed. */
-  let kept: string | null = null;
-  /** A token from the address, until the monitor has judged it. */
-  let linked = withStorage(window, (storage) => storage.getItem(STORAGE_KEY));
-
-  const send = async (path: string, init: RequestInit, token = kept): Promise<Response> => {
-    const response = await window.fetch(new URL(path, window.document.baseURI), {
-      ...init,
-      cache: 'no-store',
-      headers: {
-        [PAGE_HEADER]: window.location.origin,
-        ...(init.body !== undefined && { 'content-type': 'application/json' }),
-        ...(token !== null && { authorization: bearer(token) }),
-      },
-    });
-    if ([401, 403].includes(response.status) && path !== 'api/session') void renew();
-    return response;
-  };
-  const ask = async (path: string, init: RequestInit, withinMs: number, token = kept) => {
-    const late = new AbortController();
-    const timer = window.setTimeout(() => late.abort(), withinMs);
-    try {
-      const response = await send(path, { ...init, signal: late.signal }, token);
-      return { status: response.status, text: await response.text() };
-    } catch {
-      return null;
-    } finally {
-      window.clearTimeout(timer);
-    }
-  };
-  const askSession = async (method: 'POST' | 'DELETE', token: string | null) =>
-    sessionOf(await ask('api/session', { method }, ANSWER_WITHIN_MS, token));
-
-  const useToken = async (token: string): Promise<Failure | null> => {
-    const granted = await askSession('POST', token);
-    if ('why' in granted) return granted;
-    // Only a second request shows whether the browser has kept the cookie.
-    const byCookie = await askSession('POST', null);
-    kept = 'name' in byCookie && byCookie.name === granted.name ? null : token;
-    problem.value = null;
-    session.value = granted;
+const send = async (path: string, init: RequestInit, token = kept): Promise<Response> => {
+  const response = await window.fetch(new URL(path, window.document.baseURI), {
+    ...init,
+    cache: 'no-store',
+    headers: {
+      [PAGE_HEADER]: window.location.origin,
+      ...(init.body !== undefined && { 'content-type': 'application/json' }),
+      ...(token !== null && { authorization: bearer(token) }),
+    },
+  });
+  if ([401, 403].includes(response.status) && path !== 'api/session') void renew();
+  return response;
+};
+const ask = async (path: string, init: RequestInit, withinMs: number, token = kept) => {
+  const late = new AbortController();
+  const timer = window.setTimeout(() => late.abort(), withinMs);
+  try {
+    const response = await send(path, { ...init, signal: late.signal }, token);
+    return { status: response.status, text: await response.text() };
+  } catch {
     return null;
-  };
-  const dropLinked = (): void => {
-    linked = null;
-    withStorage(window, (storage) => storage.removeItem(STORAGE_KEY));
-  };
-  const refresh = async (): Promise<void> => {
-    const token = linked;
-    if (token !== null) {
-      const failure = await useToken(token);
-      if (failure?.isRefusal === false) return;
-      if (linked === token) dropLinked();
-      if (failure === null) return;
-      problem.value = `The monitor refused the link: ${failure.why}.`;
-    }
-    const answer = await askSession('POST', kept);
-    if ('name' in answer) session.value = answer;
-    else if (answer.isRefusal && kept !== null) {
-      kept = null;
-      await refresh();
-    } else if (answer.isRefusal) problem.value = `The monitor refused this page: ${answer.why}.`;
-  };
-  const signOut = async (): Promise<string | null> => {
-    const ended = await askSession('DELETE', null);
-    if ('why' in ended) return ended.why;
-    dropLinked();
+  } finally {
+    window.clearTimeout(timer);
+  }
+};
+const askSession = async (method: 'POST' | 'DELETE', token: string | null) =>
+  sessionOf(await ask('api/session', { method }, ANSWER_WITHIN_MS, token));
+
+const useToken = async (token: string): Promise<Failure | null> => {
+  const granted = await askSession('POST', token);
+  if ('why' in granted) return granted;
+  // Only a second request shows whether the browser has kept the cookie.
+  const byCookie = await askSession('POST', null);
+  kept = 'name' in byCookie && byCookie.name === granted.name ? null : token;
+  problem.value = null;
+  session.value = granted;
+  return null;
+};
+const dropLinked = (): void => {
+  linked = null;
+  withStorage((storage) => storage.removeItem(STORAGE_KEY));
+};
+const refresh = async (): Promise<void> => {
+  const token = linked;
+  if (token !== null) {
+    const failure = await useToken(token);
+    if (failure?.isRefusal === false) return;
+    if (linked === token) dropLinked();
+    if (failure === null) return;
+    problem.value = `The monitor refused the link: ${failure.why}.`;
+  }
+  const answer = await askSession('POST', kept);
+  if ('name' in answer) session.value = answer;
+  else if (answer.isRefusal && kept !== null) {
     kept = null;
-    problem.value = null;
-    // Only a second request shows whether the browser has deleted the cookie.
-    const after = await askSession('POST', null);
-    session.value = 'name' in after ? after : ended;
-    return session.value.name === null ? null : 'it did not delete the cookie';
-  };
+    await refresh();
+  } else if (answer.isRefusal) problem.value = `The monitor refused this page: ${answer.why}.`;
+};
+const signOut = async (): Promise<string | null> => {
+  const ended = await askSession('DELETE', null);
+  if ('why' in ended) return ended.why;
+  dropLinked();
+  kept = null;
+  problem.value = null;
+  // Only a second request shows whether the browser has deleted the cookie.
+  const after = await askSession('POST', null);
+  session.value = 'name' in after ? after : ended;
+  return session.value.name === null ? null : 'it did not delete the cookie';
+};
 
-  // One exchange at a time, so that an earlier one cannot restore a cookie that a later one deletes.
-  let exchanges: Promise<unknown> = Promise.resolve();
-  const queue = <Result>(exchange: () => Promise<Result>): Promise<Result> => {
-    const result = exchanges.then(exchange);
-    exchanges = result;
-    return result;
-  };
-  let queuedRenewal: Promise<void> | null = null;
-  const renew = (): Promise<void> => {
-    queuedRenewal ??= queue(() => {
-      queuedRenewal = null;
-      return refresh();
-    });
-    return queuedRenewal;
-  };
-  const takeFromAddress = (): boolean => {
-    if (!window.location.hash.startsWith('#token=')) return false;
-    linked = tokenIn(window.location.hash);
-    window.history.replaceState(null, '', '#swarm');
-    return true;
-  };
-  takeFromAddress();
-  void renew();
-  window.addEventListener('hashchange', () => takeFromAddress() && renew());
-  // Another tab may have set or forgotten the token.
-  window.addEventListener('focus', renew);
+// One exchange at a time, so that an earlier one cannot restore a cookie that a later one deletes.
+let exchanges: Promise<unknown> = Promise.resolve();
+const queue = <Result>(exchange: () => Promise<Result>): Promise<Result> => {
+  const result = exchanges.then(exchange);
+  exchanges = result;
+  return result;
+};
+let queuedRenewal: Promise<void> | null = null;
+const renew = (): Promise<void> => {
+  queuedRenewal ??= queue(() => {
+    queuedRenewal = null;
+    return refresh();
+  });
+  return queuedRenewal;
+};
+const takeFromAddress = (): boolean => {
+  if (!window.location.hash.startsWith('#token=')) return false;
+  linked = tokenIn(window.location.hash);
+  window.history.replaceState(null, '', '#swarm');
+  return true;
+};
+takeFromAddress();
+void renew();
+window.addEventListener('hashchange', () => takeFromAddress() && renew());
+// Another tab may have set or forgotten the token.
+window.addEventListener('focus', renew);
 
-  return {
-    session,
-    hasToken: computed(() => session.value?.access === 'command'),
-    isLocked: computed(() => session.value?.access === 'none'),
-    problem,
-    signIn: (text) => queue(async () => (await useToken(tokenIn(text)))?.why ?? null),
-    signOut: () => queue(signOut),
-    renew,
+export const access = {
+  /** Null until the monitor has answered. */
+  session: session as ReadonlySignal<Session | null>,
+  /** Whether the monitor has accepted a token that can command. */
+  hasToken: computed(() => session.value?.access === 'command'),
+  /** Whether the monitor shows this page nothing without a token. */
+  isLocked: computed(() => session.value?.access === 'none'),
+  /** Why the monitor refused the page or the token in its address, or null. */
+  problem: problem as ReadonlySignal<string | null>,
+  /** Takes a token or a whole link. Resolves to the reason for a failure, or null. */
+  signIn: (text: string) => queue(async () => (await useToken(tokenIn(text)))?.why ?? null),
+  /** Resolves to the reason why the access has not ended, or null. */
+  signOut: () => queue(signOut),
+  /** Asks the monitor for the page's access again. */
+  renew,
+  /** Like `fetch`, with the token. `path` is relative to the page. */
+  async fetch(path: string, init: RequestInit): Promise<Response> {
     // The first requests wait for the token in the address.
-    fetch: async (path, init) => {
-      if (session.peek() === null) await renew();
-      return send(path, init);
-    },
-    request: async (path) => {
-      if (session.peek() === null) await renew();
-      return ask(path, {}, QUERY_WITHIN_MS);
-    },
-    async command(command) {
-      const withinMs = (session.peek()?.replyWithinMs ?? 0) + ANSWER_WITHIN_MS;
-      const body = JSON.stringify(command);
-      const reply = await ask('api/command', { method: 'POST', body }, withinMs);
-      return reply === null
-        ? failed('the monitor did not respond; it may still send the command')
-        : interpretResponse(reply.status, reply.text);
-    },
-  };
-}
+    if (session.peek() === null) await renew();
+    return send(path, init);
+  },
+  /** A GET request. Null if the monitor does not respond in time. */
+  async request(path: string): Promise<Reply | null> {
+    if (session.peek() === null) await renew();
+    return ask(path, {}, QUERY_WITHIN_MS);
+  },
+  /** Sends a command and returns its outcome. Never throws. */
+  async command(command: CommandRequest): Promise<CommandAnswer> {
+    const withinMs = (session.peek()?.replyWithinMs ?? 0) + ANSWER_WITHIN_MS;
+    const body = JSON.stringify(command);
+    const reply = await ask('api/command', { method: 'POST', body }, withinMs);
+    return reply === null
+      ? failed('the monitor did not respond; it may still send the command')
+      : interpretResponse(reply.status, reply.text);
+  },
+};
 
 interface Failure {
   readonly why: string;
@@ -218,13 +205,4 @@ function tokenIn(text: string): string {
 /** Characters that are invalid in a header would throw. Such a token is wrong anyway. */
 function bearer(token: string): string {
   return `Bearer ${token.replace(/[^\x20-\x7e]/g, '') || '?'}`;
-}
-
-/** Null if the browser denies the access. */
-function withStorage<Result>(window: Window, use: (storage: Storage) => Result): Result | null {
-  try {
-    return use(window.localStorage);
-  } catch {
-    return null;
-  }
 }

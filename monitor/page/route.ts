@@ -42,7 +42,7 @@ export function closePanel(): void {
   window.history.go(-(window.history.state?.panels ?? 1));
 }
 
-export function openRoute(window: Window): ReadonlySignal<Route> {
+export function openRoute(): ReadonlySignal<Route> {
   const { history, location } = window;
   const route = signal(routeOf(location.hash));
   /** How many panels were opened in a row. Each history entry of a panel stores that number. */

@@ -7,16 +7,16 @@ import { type ReadonlySignal, useSignalEffect } from '@preact/signals';
 import type { ComponentType } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { formatWholeSeconds } from '../view/format.ts';
-import type { Access } from './access.ts';
+import { access } from './access.ts';
 import { AccessControl, AccessNotice, SignIn } from './access-control.tsx';
 import { Lazy } from './lazy.tsx';
 import { CONNECTING, type LiveStatus, NO_BROKER } from './live.ts';
 import type { Route, RouteName } from './route.ts';
-import type { Store, ViewProps } from './store.ts';
+import { store, useView, type ViewProps } from './store.ts';
 import { Moment } from './swarm/ages.tsx';
 import { SwarmView } from './swarm/swarm-view.tsx';
 import { tabTitle } from './tab-title.ts';
-import type { ThemeSwitch } from './theme.ts';
+import { cycleTheme, themeChoice } from './theme.ts';
 import { clock } from './times.ts';
 
 const TITLES: Readonly<Record<RouteName, string>> = {
@@ -40,16 +40,9 @@ const LAZY: Readonly<Record<LazyRoute, () => Promise<ComponentType<ViewProps>>>>
   protocol: async () => (await import('./protocol/protocol-view.tsx')).ProtocolView,
 };
 
-interface Props {
-  readonly store: Store;
-  readonly access: Access;
-  readonly route: ReadonlySignal<Route>;
-  readonly theme: ThemeSwitch;
-}
-
-export function Shell({ store, access, route, theme }: Props) {
+export function Shell({ route }: { readonly route: ReadonlySignal<Route> }) {
   const { name, rest, query, alarm } = route.value;
-  const swarm = useSwarmName(store);
+  const swarm = useView((view) => view?.swarm ?? null);
   const main = useRef<HTMLElement>(null);
   // A signal effect also runs in a background tab, where the browser delays rendering.
   useSignalEffect(() => {
@@ -57,7 +50,7 @@ export function Shell({ store, access, route, theme }: Props) {
       ? '(!) Token required · Roost'
       : tabTitle(store.view.value, store.live.value, TITLES[route.value.name]);
   });
-  if (access.isLocked.value) return <SignIn access={access} />;
+  if (access.isLocked.value) return <SignIn />;
   return (
     <>
       {/* A button, because a link's hash would change the route. */}
@@ -81,49 +74,37 @@ export function Shell({ store, access, route, theme }: Props) {
           ))}
         </nav>
         <div class="bar-tools">
-          <LiveMark store={store} />
-          <AccessControl store={store} access={access} />
-          <ThemeButton theme={theme} />
+          <LiveMark />
+          <AccessControl />
+          <ThemeButton />
         </div>
       </header>
-      <LiveBanner store={store} />
-      <AccessNotice access={access} />
+      <LiveBanner />
+      <AccessNotice />
       <main id="main" ref={main} tabIndex={-1} data-live={store.live.value.up ? 'yes' : 'no'}>
         {name === 'swarm' ? (
-          <SwarmView store={store} access={access} member={rest} alarm={alarm} />
+          <SwarmView member={rest} alarm={alarm} />
         ) : (
-          <Lazy
-            key={name}
-            what={TITLES[name].toLowerCase()}
-            load={LAZY[name]}
-            props={{ store, query }}
-          />
+          <Lazy key={name} what={TITLES[name].toLowerCase()} load={LAZY[name]} props={{ query }} />
         )}
       </main>
     </>
   );
 }
 
-/** Subscribes to the name only, so that the shell does not re-render on every delta. */
-function useSwarmName(store: Store): string | null {
-  const [name, setName] = useState<string | null>(null);
-  useEffect(() => store.view.subscribe((view) => setName(view?.swarm ?? null)), [store]);
-  return name;
-}
-
 const THEME_LABELS = { system: 'auto', light: 'light', dark: 'dark' } as const;
 
-function ThemeButton({ theme }: { readonly theme: ThemeSwitch }) {
-  const word = THEME_LABELS[theme.choice.value];
+function ThemeButton() {
+  const word = THEME_LABELS[themeChoice.value];
   return (
-    <button type="button" class="quiet" onClick={() => theme.cycle()}>
+    <button type="button" class="quiet" onClick={cycleTheme}>
       Theme<span class="wide">: {word}</span>
     </button>
   );
 }
 
 /** Shows whether the page is live: a permanent indicator, plus a banner while it is not. */
-function LiveMark({ store }: { readonly store: Store }) {
+function LiveMark() {
   const live = store.live.value;
   return (
     <p class="live" data-up={live.up ? 'yes' : 'no'}>
@@ -132,19 +113,19 @@ function LiveMark({ store }: { readonly store: Store }) {
       {live.up && (
         <span class="live-clock">
           {' '}
-          <Clock store={store} />
+          <Clock />
         </span>
       )}
     </p>
   );
 }
 
-function Clock({ store }: { readonly store: Store }) {
+function Clock() {
   return <span class="number">{clock(store.nowMs.value)}</span>;
 }
 
 /** Screen readers announce the banner's appearance and removal, but not its ticking age. */
-function LiveBanner({ store }: { readonly store: Store }) {
+function LiveBanner() {
   const live = store.live.value;
   const back = useBackAgain(live);
   const view = store.view.peek();
@@ -155,14 +136,14 @@ function LiveBanner({ store }: { readonly store: Store }) {
         <>
           <p>
             <strong>
-              Not live since <Moment store={store} atMs={live.sinceMs} />:
+              Not live since <Moment atMs={live.sinceMs} />:
             </strong>{' '}
             {live.why}.{view !== null && ' Robots and pads show their last known state.'}
             {view !== null &&
               live.why !== NO_BROKER &&
               ` ${view.hub.outageEffect ?? 'Charging does not depend on the monitor.'}`}
           </p>
-          <Ago store={store} sinceMs={live.sinceMs} />
+          <Ago sinceMs={live.sinceMs} />
         </>
       )}
       {live.up && back && <p class="visually-hidden">Live again.</p>}
@@ -170,7 +151,7 @@ function LiveBanner({ store }: { readonly store: Store }) {
   );
 }
 
-function Ago({ store, sinceMs }: { readonly store: Store; readonly sinceMs: number }) {
+function Ago({ sinceMs }: { readonly sinceMs: number }) {
   return (
     <p class="live-ago number" aria-live="off">
       No updates for {formatWholeSeconds(store.nowMs.value - sinceMs)}

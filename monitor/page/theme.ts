@@ -1,7 +1,9 @@
 /**
  * The light or dark theme. It follows the system until the user chooses, and the choice is stored.
  */
+
 import { type ReadonlySignal, signal } from '@preact/signals';
+import { withStorage } from './storage.ts';
 
 type Theme = 'light' | 'dark';
 type ThemeChoice = Theme | 'system';
@@ -9,50 +11,28 @@ type ThemeChoice = Theme | 'system';
 const KEY = 'roost-theme';
 const CHOICES: readonly ThemeChoice[] = ['system', 'light', 'dark'];
 
-export interface ThemeSwitch {
-  readonly choice: ReadonlySignal<ThemeChoice>;
-  /** The theme in effect. Canvases redraw when it changes. */
-  readonly theme: ReadonlySignal<Theme>;
-  /** Cycles through system, light and dark. */
-  cycle(): void;
-}
+const system = window.matchMedia('(prefers-color-scheme: dark)');
+const stored = withStorage((storage) => storage.getItem(KEY));
+const choice = signal(CHOICES.find((one) => one === stored) ?? 'system');
+const shown = signal<Theme>('light');
 
-export function openTheme(window: Window): ThemeSwitch {
-  const system = window.matchMedia('(prefers-color-scheme: dark)');
-  const choice = signal<ThemeChoice>(loadChoice(window));
-  const theme = signal<Theme>('light');
-  const show = () => {
-    const dark = choice.value === 'system' ? system.matches : choice.value === 'dark';
-    const next = dark ? 'dark' : 'light';
-    window.document.documentElement.dataset.theme = next;
-    theme.value = next;
-  };
-  system.addEventListener('change', show);
+export const themeChoice: ReadonlySignal<ThemeChoice> = choice;
+/** The theme in effect. Canvases redraw when it changes. */
+export const theme: ReadonlySignal<Theme> = shown;
+
+/** Cycles through system, light and dark. Without storage, the choice lasts for this visit only. */
+export function cycleTheme(): void {
+  choice.value = CHOICES[(CHOICES.indexOf(choice.value) + 1) % CHOICES.length]!;
+  withStorage((storage) => storage.setItem(KEY, choice.value));
   show();
-  return {
-    choice,
-    theme,
-    cycle() {
-      choice.value = CHOICES[(CHOICES.indexOf(choice.value) + 1) % CHOICES.length]!;
-      storeChoice(window, choice.value);
-      show();
-    },
-  };
 }
 
-function loadChoice(window: Window): ThemeChoice {
-  try {
-    const value = window.localStorage.getItem(KEY);
-    return CHOICES.find((choice) => choice === value) ?? 'system';
-  } catch {
-    return 'system'; // storage is unavailable
-  }
+function show(): void {
+  const dark = choice.value === 'system' ? system.matches : choice.value === 'dark';
+  const next = dark ? 'dark' : 'light';
+  document.documentElement.dataset.theme = next;
+  shown.value = next;
 }
 
-function storeChoice(window: Window, choice: ThemeChoice): void {
-  try {
-    window.localStorage.setItem(KEY, choice);
-  } catch {
-    // Without storage, the choice lasts for this visit only.
-  }
-}
+system.addEventListener('change', show);
+show();

@@ -4,13 +4,15 @@
  * All charts share one time range. It follows the present in ten-second steps until the user zooms
  * or pans. Then only that range is fetched, in as much detail as the monitor has.
  */
+
 import { useComputed } from '@preact/signals';
-import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
-import { type NameOf, namesOf } from '../../view/members.ts';
-import { lengthOf, middleOf, panSpan, type Span, zoomSpan } from '../../viewer/span.ts';
+import { useMemo, useState } from 'preact/hooks';
+import { namesOf } from '../../view/members.ts';
+import type { SeriesName } from '../../view/wire.ts';
+import { lengthOf, middleOf, panSpan, type Span, spanAround, zoomSpan } from '../../viewer/span.ts';
 import { dayAndTime, localOffsetMs } from '../../viewer/times.ts';
 import { navigate } from '../route.ts';
-import type { Store, ViewProps } from '../store.ts';
+import { store, useView, type ViewProps } from '../store.ts';
 import { hashOf, parsePosition } from '../timeline/address.ts';
 import { HistoryBegins } from '../timeline/history-notices.tsx';
 import { endingAt, PRESETS, rounded, withinHistory } from '../timeline/span.ts';
@@ -29,19 +31,18 @@ const HOUR_MS = 60 * MINUTE_MS;
 const RANGES = [...PRESETS, { name: '7 d', lengthMs: 7 * 24 * HOUR_MS }];
 const SHORTEST_ZOOM_MS = 60_000;
 
-export function ChartsView({ store, query = '' }: ViewProps) {
-  const known = useComputed(() => store.view.value !== null).value;
+export function ChartsView({ query = '' }: ViewProps) {
+  const known = useView((view) => view !== null);
   const { span: fixed, lastMs } = useMemo(() => parsePosition(`?${query}`, RANGES), [query]);
-  const usualMs = useMemo(() => usualLength(store), [known]);
+  const usualMs = useMemo(() => usualLength(), [known]);
   const lengthMs = lastMs ?? usualMs;
   const [chosen, setChosen] = useState<readonly string[]>([]);
   const [radio, setRadio] = useState(false);
-  const theme = useTheme();
   // Computed signals limit renders: the view changes ten times a second, and the time every second.
   const stepMs = useComputed(
     () => Math.ceil(store.nowMs.value / LIVE_EVERY_MS) * LIVE_EVERY_MS,
   ).value;
-  const robotKey = useComputed(() => Object.keys(store.view.value?.robots ?? {}).join(' ')).value;
+  const robotKey = useView((view) => Object.keys(view?.robots ?? {}).join(' '));
   const span = useMemo(() => fixed ?? endingAt(stepMs, lengthMs), [fixed, stepMs, lengthMs]);
   const following = fixed === null;
 
@@ -53,12 +54,10 @@ export function ChartsView({ store, query = '' }: ViewProps) {
     navigate(hashOf({ span: next, lastMs: length, close: null, chosen: null }, 'charts'));
   const show = (next: Span) => {
     const length = Math.max(SHORTEST_ZOOM_MS, lengthOf(next));
-    const middleMs = (next.fromMs + next.toMs) / 2;
-    const from = { fromMs: middleMs - length / 2, toMs: middleMs + length / 2 };
-    go(rounded(withinHistory(from, store.nowMs.peek())));
+    go(rounded(withinHistory(spanAround(middleOf(next), length), store.nowMs.peek())));
   };
   const zoom = (factor: number) => show(zoomSpan(span, factor, middleOf(span)));
-  const shared = { store, known, span, following, theme, onZoom: show };
+  const shared = { known, span, following, onZoom: show };
   const offsetMs = localOffsetMs(span.toMs);
   return (
     <section class="ch" aria-labelledby="ch-heading">
@@ -87,7 +86,7 @@ export function ChartsView({ store, query = '' }: ViewProps) {
         {dayAndTime(span.fromMs, 'second', offsetMs)} to{' '}
         {following ? 'now' : dayAndTime(span.toMs, 'second', offsetMs)}. Drag across a chart to
         zoom.
-        <HistoryBegins store={store} span={span} />
+        <HistoryBegins span={span} />
       </p>
       <Chart
         {...shared}
@@ -100,13 +99,7 @@ export function ChartsView({ store, query = '' }: ViewProps) {
         key={`battery ${batteries.spread}`}
       >
         {robots.length > MAX_LINES && (
-          <RobotPicker
-            robots={robots}
-            nameOf={namesOf(store.view.peek())}
-            chosen={chosen}
-            lowest={() => lowestOf(store.view.peek())}
-            onChoose={setChosen}
-          />
+          <RobotPicker robots={robots} chosen={chosen} onChoose={setChosen} />
         )}
       </Chart>
       <Chart {...shared} name="wait" title="Wait times" plotOf={waitPlot} />
@@ -131,23 +124,22 @@ export function ChartsView({ store, query = '' }: ViewProps) {
 const NONE: readonly string[] = [];
 
 interface ChartProps extends Omit<PlotCardProps, 'plot' | 'problem'> {
-  readonly store: Store;
   /** Whether the list of members has arrived. */
   readonly known: boolean;
-  readonly name: Parameters<typeof useSeries>[1];
+  readonly name: SeriesName;
   readonly members?: readonly string[];
   readonly following: boolean;
   plotOf(columns: Columns): Plot;
 }
 
-function Chart({ store, known, name, members = NONE, following, plotOf, ...card }: ChartProps) {
-  const { columns, problem } = useSeries(store, name, known ? members : null, card.span, following);
+function Chart({ known, name, members = NONE, following, plotOf, ...card }: ChartProps) {
+  const { columns, problem } = useSeries(name, known ? members : null, card.span, following);
   const plot = useMemo(() => (columns === null ? null : plotOf(columns)), [columns]);
   return <PlotCard {...card} plot={plot} problem={problem} />;
 }
 
 /** One hour, or ten minutes if the history is so new that an hour would be mostly empty. */
-function usualLength(store: Store): number {
+function usualLength(): number {
   const sinceMs = store.view.peek()?.hub.historySinceMs ?? 0;
   return store.nowMs.peek() - sinceMs < 20 * MINUTE_MS ? 10 * MINUTE_MS : HOUR_MS;
 }
@@ -166,29 +158,16 @@ function spreadNote(asked: number, robots: number): string {
     : `Lowest, median and highest of ${asked} robots, sampled evenly from ${robots}.`;
 }
 
-/** The name of the current theme, for canvases, which do not follow the style sheet. */
-function useTheme(): string {
-  const root = document.documentElement;
-  const [theme, setTheme] = useState(root.dataset.theme ?? '');
-  useLayoutEffect(() => {
-    const observer = new MutationObserver(() => setTheme(root.dataset.theme ?? ''));
-    observer.observe(root, { attributeFilter: ['data-theme'] });
-    return () => observer.disconnect();
-  }, [root]);
-  return theme;
-}
-
 interface Props {
   readonly robots: readonly string[];
   /** Empty selects the spread of all robots. */
   readonly chosen: readonly string[];
-  readonly nameOf: NameOf;
-  lowest(): readonly string[];
   onChoose(chosen: readonly string[]): void;
 }
 
 /** Selects the robots whose batteries get their own lines, when there are too many to draw all. */
-function RobotPicker({ robots, chosen, nameOf, lowest, onChoose }: Props) {
+function RobotPicker({ robots, chosen, onChoose }: Props) {
+  const nameOf = namesOf(store.view.peek());
   const [text, setText] = useState('');
   const [problem, setProblem] = useState('');
   const add = () => {
@@ -214,7 +193,7 @@ function RobotPicker({ robots, chosen, nameOf, lowest, onChoose }: Props) {
       <button type="button" aria-pressed={chosen.length === 0} onClick={() => onChoose([])}>
         All robots
       </button>
-      <button type="button" onClick={() => onChoose(lowest())}>
+      <button type="button" onClick={() => onChoose(lowestOf(store.view.peek()))}>
         Lowest {MAX_LINES}
       </button>
       <label>

@@ -191,6 +191,6 @@ function firstColumn(atMs: readonly number[], fromMs: number): number {
   return found === -1 ? atMs.length : found;
 }
 
-function mapped<T, U>(record: Readonly<Record<string, T>>, change: (value: T) => U) {
+export function mapped<T, U>(record: Readonly<Record<string, T>>, change: (value: T) => U) {
   return Object.fromEntries(Object.entries(record).map(([id, value]) => [id, change(value)]));
 }

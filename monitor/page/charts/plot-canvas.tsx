@@ -4,8 +4,10 @@
  * New data or a new span updates the plot without rebuilding it. A canvas cannot use CSS variables,
  * so colours are read from the style sheet whenever the theme changes.
  */
+
 import { useEffect, useRef } from 'preact/hooks';
 import uPlot from 'uplot';
+import { theme } from '../theme.ts';
 import 'uplot/dist/uPlot.min.css';
 import type { Span } from '../../viewer/span.ts';
 import { clockTime, localOffsetMs } from '../../viewer/times.ts';
@@ -16,8 +18,6 @@ interface Props {
   readonly plot: Plot;
   readonly span: Span;
   readonly widthPx: number;
-  /** A change of theme rebuilds the plot with new colours. */
-  readonly theme: string;
   onZoom(span: Span): void;
   /** Called with the column under the cursor, or null when the cursor leaves. */
   onCursor(column: number | null): void;
@@ -28,7 +28,7 @@ const DAY_MS = 86_400_000;
 const SYNC = 'roost-charts';
 
 export function PlotCanvas(props: Props) {
-  const { plot, span, widthPx, theme } = props;
+  const { plot, span, widthPx } = props;
   const container = useRef<HTMLDivElement>(null);
   const drawing = useRef<uPlot | null>(null);
   const newest = useRef(props);
@@ -45,7 +45,7 @@ export function PlotCanvas(props: Props) {
       made.destroy();
     };
     // The width is handled by the next effect.
-  }, [plot.id, shape, theme]);
+  }, [plot.id, shape, theme.value]);
 
   useEffect(() => drawing.current?.setSize({ width: widthPx, height: HEIGHT_PX }), [widthPx]);
   useEffect(() => drawing.current?.setData(dataOf(plot)), [plot, span]);

@@ -17,12 +17,11 @@ export interface PlotCardProps {
   readonly title: string;
   readonly problem: string | null;
   readonly span: Span;
-  readonly theme: string;
   readonly children?: ComponentChildren;
   onZoom(span: Span): void;
 }
 
-export function PlotCard({ plot, title, problem, span, theme, children, onZoom }: PlotCardProps) {
+export function PlotCard({ plot, title, problem, span, children, onZoom }: PlotCardProps) {
   const [box, widthPx] = useSize<HTMLDivElement>();
   const [column, setColumn] = useState<number | null>(null);
   const known = plot?.lines.some(({ values }) => values.some((value) => value !== null)) ?? false;
@@ -54,7 +53,6 @@ export function PlotCard({ plot, title, problem, span, theme, children, onZoom }
               plot={plot}
               span={span}
               widthPx={widthPx}
-              theme={theme}
               onZoom={onZoom}
               onCursor={setColumn}
             />

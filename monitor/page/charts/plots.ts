@@ -11,6 +11,7 @@ import {
   figuresOf,
   groupedBy,
   held,
+  mapped,
   spreadOf,
   stacked,
   type Values,
@@ -103,11 +104,8 @@ export function framesPlot(columns: Columns): Plot {
 export function radioPlot(columns: Columns): Plot {
   const percents = {
     atMs: columns.atMs,
-    series: Object.fromEntries(
-      Object.entries(columns.series).map(([kind, values]) => [
-        kind,
-        values.map((share) => (share == null ? null : share * 100)),
-      ]),
+    series: mapped(columns.series, (values) =>
+      values.map((share) => (share == null ? null : share * 100)),
     ),
   };
   const grouped = groupedBy(percents, groupOf);

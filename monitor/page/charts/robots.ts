@@ -15,16 +15,14 @@ interface BatteryChoice {
   /** The members to request. */
   readonly members: readonly string[];
   readonly spread: boolean;
-  /** The total number of robots. */
-  readonly robots: number;
 }
 
 /** @param chosen the user's selection, which may be empty */
 export function batteriesOf(robots: readonly string[], chosen: readonly string[]): BatteryChoice {
   const all = [...robots].sort(compareIds);
-  if (chosen.length > 0) return { members: chosen, spread: false, robots: all.length };
-  if (all.length <= MAX_LINES) return { members: all, spread: false, robots: all.length };
-  return { members: sampled(all), spread: true, robots: all.length };
+  if (chosen.length > 0) return { members: chosen, spread: false };
+  if (all.length <= MAX_LINES) return { members: all, spread: false };
+  return { members: sampled(all), spread: true };
 }
 
 /** The robots with the lowest batteries. */

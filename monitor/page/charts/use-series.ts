@@ -7,7 +7,7 @@ import { useEffect, useMemo, useState } from 'preact/hooks';
 import { errorMessage } from '../../view/format.ts';
 import type { SeriesAnswer, SeriesName } from '../../view/wire.ts';
 import type { Span } from '../../viewer/span.ts';
-import type { Store } from '../store.ts';
+import { store } from '../store.ts';
 import { appendColumns, type Columns, NOTHING, withBreaks } from './columns.ts';
 
 interface Series {
@@ -33,7 +33,6 @@ interface Kept {
 
 /** @param members null while the members are unknown; nothing is fetched then */
 export function useSeries(
-  store: Store,
   name: SeriesName,
   members: readonly string[] | null,
   span: Span,
@@ -68,7 +67,7 @@ export function useSeries(
       dropped = true;
     };
     // `kept` is omitted on purpose: fetch when the time or the query changes, not on each response.
-  }, [store, name, of, fromMs, toMs, following, store.reconnects.value]);
+  }, [name, of, fromMs, toMs, following, store.reconnects.value]);
 
   const columns = useMemo(
     () => (kept === null ? null : withBreaks(kept.raw, lengthMs, name === 'battery')),

@@ -1,89 +1,51 @@
 /** The history view: the past day's commands, with reasons and outcomes, and its alarms. */
-import { useSignal } from '@preact/signals';
-import { useEffect } from 'preact/hooks';
-import { durationText, gapText, isPartial } from '../../view/format.ts';
+
+import { useEffect, useState } from 'preact/hooks';
+import { durationText, errorMessage, gapText, isPartial } from '../../view/format.ts';
 import { namesOf } from '../../view/members.ts';
-import type {
-  CommandsAnswer,
-  HistoryAlarm,
-  HistoryCommand,
-  HistoryGap,
-  TimelineAnswer,
-} from '../../view/wire.ts';
+import type { CommandsAnswer, HistoryCommand, TimelineAnswer } from '../../view/wire.ts';
 import { AlarmHelp } from '../manual-link.tsx';
 import { MemberLink } from '../member-name.tsx';
-import type { ViewProps } from '../store.ts';
+import { store } from '../store.ts';
 import { moment } from '../times.ts';
 import './history.css';
-import { errorMessage } from '../../view/format.ts';
 import { Table } from '../table.tsx';
 
 const DAY_MS = 24 * 60 * 60 * 1000;
 const AROUND_MS = 5 * 60 * 1000;
 
-interface Day {
+interface Day extends Required<Pick<TimelineAnswer, 'alarms' | 'gaps' | 'truncated'>> {
   readonly atMs: number;
   readonly commands: readonly HistoryCommand[];
-  readonly alarms: readonly HistoryAlarm[];
-  readonly gaps: readonly HistoryGap[];
-  readonly truncated: boolean;
 }
 
-type Answer =
-  | { readonly state: 'loading' }
-  | { readonly state: 'failed'; readonly why: string }
-  | ({ readonly state: 'there' } & Day);
-
-export function HistoryView({ store }: ViewProps) {
-  const answer = useSignal<Answer>({ state: 'loading' });
-  const look = async () => {
-    // Query slightly past now, since the monitor's clock may be ahead of its last report.
-    const toMs = Math.round(store.nowMs.peek()) + 5000;
-    const range = `from=${toMs - DAY_MS}&to=${toMs}`;
-    try {
-      const [{ commands }, timeline] = await Promise.all([
-        store.get<CommandsAnswer>(`api/history/commands?${range}`),
-        store.get<TimelineAnswer>(`api/history/timeline?${range}`),
-      ]);
-      const alarms = [...timeline.alarms].sort((a, b) => b.sinceMs - a.sinceMs);
-      const { truncated, gaps = [] } = timeline;
-      answer.value = {
-        state: 'there',
-        atMs: store.nowMs.peek(),
-        commands,
-        alarms,
-        gaps,
-        truncated,
-      };
-    } catch (error) {
-      answer.value = { state: 'failed', why: errorMessage(error) };
-    }
-  };
-  useEffect(() => void look(), [store.reconnects.value]);
-  const { value } = answer;
+export function HistoryView() {
+  // Null while loading, or the reason for a failure.
+  const [day, setDay] = useState<Day | string | null>(null);
+  const look = () => void loadDay().catch(errorMessage).then(setDay);
+  useEffect(look, [store.reconnects.value]);
+  const isLoaded = day !== null && typeof day !== 'string';
   return (
     <>
       <div class="section-head">
         <h1 class="view-title">Last 24 hours</h1>
         <p class="buttons">
-          {value.state === 'there' && (
-            <span class="muted">as of {moment(value.atMs, value.atMs)}</span>
-          )}
-          <button type="button" onClick={() => void look()}>
+          {isLoaded && <span class="muted">as of {moment(day.atMs, day.atMs)}</span>}
+          <button type="button" onClick={look}>
             Refresh
           </button>
         </p>
       </div>
       <p role="status" class="notice">
-        {value.state === 'loading' && 'Loading...'}
-        {value.state === 'failed' && `Failed to load the history: ${value.why}.`}
+        {day === null && 'Loading...'}
+        {typeof day === 'string' && `Failed to load the history: ${day}.`}
       </p>
-      {value.state === 'there' && (
+      {isLoaded && (
         <>
-          <Commands store={store} {...value} />
-          <AlarmsOfTheDay store={store} {...value} />
-          <Gaps {...value} />
-          {value.truncated && (
+          <Commands {...day} />
+          <AlarmsOfTheDay {...day} />
+          <Gaps {...day} />
+          {day.truncated && (
             <p class="notice">
               This list may be incomplete. Select a shorter range on the timeline to see everything.
             </p>
@@ -92,6 +54,18 @@ export function HistoryView({ store }: ViewProps) {
       )}
     </>
   );
+}
+
+async function loadDay(): Promise<Day> {
+  // Query slightly past now, since the monitor's clock may be ahead of its last report.
+  const toMs = Math.round(store.nowMs.peek()) + 5000;
+  const range = `from=${toMs - DAY_MS}&to=${toMs}`;
+  const [{ commands }, { alarms, truncated, gaps = [] }] = await Promise.all([
+    store.get<CommandsAnswer>(`api/history/commands?${range}`),
+    store.get<TimelineAnswer>(`api/history/timeline?${range}`),
+  ]);
+  const newestFirst = alarms.toSorted((a, b) => b.sinceMs - a.sinceMs);
+  return { atMs: store.nowMs.peek(), commands, alarms: newestFirst, gaps, truncated };
 }
 
 /** A link to the timeline around an instant, with that instant selected. */
@@ -107,7 +81,7 @@ const OUTCOMES: Readonly<Record<HistoryCommand['outcome'], string>> = {
   'no-answer': 'no reply',
 };
 
-function Commands({ store, commands, atMs: nowMs }: ViewProps & Day) {
+function Commands({ commands, atMs: nowMs }: Day) {
   return (
     <section class="history-part" aria-labelledby="commands-title">
       <h2 id="commands-title">Commands</h2>
@@ -128,7 +102,7 @@ function Commands({ store, commands, atMs: nowMs }: ViewProps & Day) {
                 {command.argument && ` ${command.argument}`}
               </td>
               <td>
-                <MemberLink store={store} id={command.member} />
+                <MemberLink id={command.member} />
               </td>
               <td class="told">{command.reason ?? <span class="unknown">none</span>}</td>
               <td data-outcome={command.outcome}>
@@ -159,7 +133,7 @@ function Gaps({ gaps, atMs: nowMs }: Day) {
   );
 }
 
-function AlarmsOfTheDay({ store, alarms, atMs: nowMs }: ViewProps & Day) {
+function AlarmsOfTheDay({ alarms, atMs: nowMs }: Day) {
   return (
     <section class="history-part" aria-labelledby="past-alarms-title">
       <h2 id="past-alarms-title">Alarms</h2>

@@ -7,7 +7,7 @@ import { lengthOf, type Span } from '../../viewer/span.ts';
 import { joiner, NOTHING } from '../charts/columns.ts';
 import { lookup } from '../lookup.ts';
 import { MemberLink } from '../member-name.tsx';
-import type { Store } from '../store.ts';
+import { store } from '../store.ts';
 import { Battery } from '../swarm/battery.tsx';
 import { batteryPath, levelsOf } from '../swarm/battery-chart.tsx';
 import { clock } from '../times.ts';
@@ -24,7 +24,6 @@ export const ACTIVITY_LABELS: Readonly<Record<Activity, string>> = {
 
 interface Props {
   readonly id: string;
-  readonly store: Store;
   readonly span: Span;
   readonly nowMs: number;
   /** The instant that a link refers to. */
@@ -39,7 +38,7 @@ export function percentOf(span: Span, atMs: number): number {
   return Math.round((10_000 * (atMs - span.fromMs)) / lengthOf(span)) / 100;
 }
 
-export function Lane({ id, store, span, nowMs, markedMs, activities, levels }: Props) {
+export function Lane({ id, span, nowMs, markedMs, activities, levels }: Props) {
   const x = (atMs: number): number => percentOf(span, atMs);
   const bars = activities
     .map(
@@ -64,7 +63,7 @@ export function Lane({ id, store, span, nowMs, markedMs, activities, levels }: P
   return (
     <li class="lane">
       <p>
-        <MemberLink store={store} id={id} />
+        <MemberLink id={id} />
         <Battery percent={points.at(-1)?.level ?? null} />
         <span class="muted">{totalsText(bars, unseenMs)}</span>
       </p>

@@ -2,23 +2,21 @@
  * The timeline: one lane per robot, with what it did and its battery level. Only one page of robots
  * is fetched, so the monitor's work does not depend on the size of the swarm.
  */
-import { useSignal } from '@preact/signals';
-import { useMemo } from 'preact/hooks';
+import { useMemo, useState } from 'preact/hooks';
 import type { ActivitiesAnswer, SeriesAnswer } from '../../view/wire.ts';
 import { lengthOf, type Span } from '../../viewer/span.ts';
 import { localOffsetMs, spanText, ticksOf } from '../../viewer/times.ts';
 import { lookup } from '../lookup.ts';
 import { RangeButtons } from '../range-buttons.tsx';
 import { navigate } from '../route.ts';
-import type { ViewProps } from '../store.ts';
+import { store, useView, type ViewProps } from '../store.ts';
 import { FilterBar } from '../swarm/filter-bar.tsx';
 import { Pager } from '../swarm/pager.tsx';
-import { orderRobots, pageOf } from '../swarm/robot-order.ts';
+import { NO_FILTER, orderRobots, pageOf } from '../swarm/robot-order.ts';
 import { hashOf, parsePosition } from '../timeline/address.ts';
 import { HistoryBegins, Pending } from '../timeline/history-notices.tsx';
 import { endingAt, PRESETS, rounded, withinHistory } from '../timeline/span.ts';
 import { useHistoryQuery } from '../timeline/use-history-query.ts';
-import { useView } from '../use-view.ts';
 import { ACTIVITY_LABELS, Lane, percentOf } from './lane.tsx';
 import '../timeline/timeline.css';
 import './lanes.css';
@@ -28,15 +26,10 @@ const MINUTE_MS = 60_000;
 /** As many labels as fit on a phone. */
 const MAX_TICKS = 6;
 
-export function LanesView({ store, query = '' }: ViewProps) {
-  const zone = useSignal<string | null>(null);
-  const text = useSignal('');
-  const phase = useSignal<string | null>(null);
-  const turned = useSignal(0);
-  const sinceMs = useView(
-    store,
-    (view) => view && (view.hub.historySinceMs ?? view.hub.startedAtMs),
-  );
+export function LanesView({ query = '' }: ViewProps) {
+  const [filter, setFilter] = useState(NO_FILTER);
+  const [turned, turn] = useState(0);
+  const sinceMs = useView((view) => view && (view.hub.historySinceMs ?? view.hub.startedAtMs));
   const live = store.live.value;
   const nowMs = live.up ? store.nowMs.value : live.sinceMs;
   const position = useMemo(() => parsePosition(`?${query}`), [query]);
@@ -48,18 +41,11 @@ export function LanesView({ store, query = '' }: ViewProps) {
     : endingAt(nowMs, recentMs);
 
   const view = store.view.peek();
-  const filter = { zone: zone.value, text: text.value, phase: phase.value };
   const ids = view ? orderRobots(view, filter, { by: 'id', descending: false }) : [];
-  const page = pageOf(ids, turned.value, PER_PAGE);
+  const page = pageOf(ids, turned, PER_PAGE);
   const range = rangeQuery(span, nowMs, page.items);
-  const asked = useHistoryQuery<ActivitiesAnswer>(
-    store,
-    range && `api/history/activities?${range}`,
-  );
-  const levels = useHistoryQuery<SeriesAnswer>(
-    store,
-    range && `api/history/series?name=battery&${range}`,
-  );
+  const asked = useHistoryQuery<ActivitiesAnswer>(range && `api/history/activities?${range}`);
+  const levels = useHistoryQuery<SeriesAnswer>(range && `api/history/series?name=battery&${range}`);
   if (view === null) return <p class="notice">Waiting for data from the monitor...</p>;
 
   const show = (toMs: number, lengthMs: number): void => {
@@ -101,12 +87,12 @@ export function LanesView({ store, query = '' }: ViewProps) {
           </button>
         </span>
       </div>
-      <FilterBar store={store} zone={zone} text={text} phase={phase} />
+      <FilterBar filter={filter} onChange={setFilter} />
       <p class="tl-range">
         <span>{spanText(span, localOffsetMs(span.toMs))}</span>
-        <HistoryBegins store={store} span={span} />
+        <HistoryBegins span={span} />
         {range ? (
-          <Pending asked={asked.problem === null && levels.problem ? levels : asked} older />
+          <Pending asked={asked.problem === null && levels.problem ? levels : asked} />
         ) : (
           <span>No robots to show.</span>
         )}
@@ -115,14 +101,7 @@ export function LanesView({ store, query = '' }: ViewProps) {
         )}
       </p>
       <Legend />
-      <Pager
-        what="robots"
-        at="top"
-        page={page}
-        turn={(next) => {
-          turned.value = next;
-        }}
-      />
+      <Pager what="robots" at="top" page={page} turn={turn} />
       <Axis span={span} />
       <ul class="lanes">
         {asked.answer &&
@@ -130,7 +109,6 @@ export function LanesView({ store, query = '' }: ViewProps) {
             <Lane
               key={id}
               id={id}
-              store={store}
               span={span}
               nowMs={nowMs}
               markedMs={position.chosen?.atMs}

@@ -2,15 +2,14 @@
 import { compareIds } from '../../view/format.ts';
 import type { FiguresView, MonitorView, PadView, ZoneView } from '../../view/view.ts';
 import { memberHash } from '../route.ts';
-import type { Store, ViewProps } from '../store.ts';
+import { useView } from '../store.ts';
 import { Age } from '../swarm/ages.tsx';
 import { type FactList, Facts } from '../swarm/facts.tsx';
 import { Table } from '../table.tsx';
-import { useView } from '../use-view.ts';
 
-export function ProtocolView({ store }: ViewProps) {
-  const figures = useView(store, (view) => view?.figures ?? null);
-  const monitor = useView(store, (view) => view?.hub ?? null);
+export function ProtocolView() {
+  const figures = useView((view) => view?.figures ?? null);
+  const monitor = useView((view) => view?.hub ?? null);
   return (
     <>
       <h1 class="view-title">Protocol diagnostics</h1>
@@ -19,26 +18,26 @@ export function ProtocolView({ store }: ViewProps) {
           The <a href="#events">protocol timeline</a> shows elections, tokens, events and frames.
         </p>
       </section>
-      <Zones store={store} />
-      <Tokens store={store} />
+      <Zones />
+      <Tokens />
       {figures !== null && (
         <section aria-labelledby="radio-title">
           <h2 id="radio-title">Radio, last 10 minutes</h2>
-          <Facts class="facts" facts={radioFacts(figures)} />
+          <Facts facts={radioFacts(figures)} />
         </section>
       )}
       {monitor !== null && (
         <section aria-labelledby="monitor-title">
           <h2 id="monitor-title">Monitor</h2>
-          <Facts class="facts" facts={monitorFacts(monitor)} />
+          <Facts facts={monitorFacts(monitor)} />
         </section>
       )}
     </>
   );
 }
 
-function Zones({ store }: { readonly store: Store }) {
-  const zones = useView(store, (view) => view?.zones) ?? {};
+function Zones() {
+  const zones = useView((view) => view?.zones) ?? {};
   return (
     <section aria-labelledby="zones-title">
       <h2 id="zones-title">Zones</h2>
@@ -48,20 +47,20 @@ function Zones({ store }: { readonly store: Store }) {
         numeric={['Epoch', 'Online']}
       >
         {sorted(zones).map((zone) => (
-          <ZoneRow key={zone.id} zone={zone} store={store} />
+          <ZoneRow key={zone.id} zone={zone} />
         ))}
       </Table>
     </section>
   );
 }
 
-function ZoneRow({ zone, store }: { readonly zone: ZoneView; readonly store: Store }) {
+function ZoneRow({ zone }: { readonly zone: ZoneView }) {
   const { id, leader, leaderSinceMs, epoch, online, members } = zone;
   return (
     <tr>
       <th scope="row">{id}</th>
       <td>{leader === null ? 'none' : <a href={memberHash(leader)}>{leader}</a>}</td>
-      <td>{leader !== null && <Age store={store} sinceMs={leaderSinceMs} />}</td>
+      <td>{leader !== null && <Age sinceMs={leaderSinceMs} />}</td>
       <td class="numeric">{epoch}</td>
       <td class="numeric">
         {online} of {members}
@@ -70,8 +69,8 @@ function ZoneRow({ zone, store }: { readonly zone: ZoneView; readonly store: Sto
   );
 }
 
-function Tokens({ store }: { readonly store: Store }) {
-  const pads = useView(store, (view) => view?.pads) ?? {};
+function Tokens() {
+  const pads = useView((view) => view?.pads) ?? {};
   return (
     <section aria-labelledby="tokens-title">
       <h2 id="tokens-title">Tokens</h2>

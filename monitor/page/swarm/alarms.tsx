@@ -1,20 +1,19 @@
 /** The active alarms: each cause with its consequences beneath it, and the suggested fix. */
 
-import { signal, useSignal } from '@preact/signals';
-import { useEffect } from 'preact/hooks';
+import { signal } from '@preact/signals';
+import { useEffect, useState } from 'preact/hooks';
 import { type AlarmGroup, alarmKey, groupAlarms } from '../../view/alarm-groups.ts';
 import { formatList, plural } from '../../view/format.ts';
 import { isPassive } from '../../view/guards.ts';
 import { isCurrent, isRemoved } from '../../view/members.ts';
 import { outageOf } from '../../view/outage.ts';
 import type { AlarmView, Severity, SwarmView } from '../../view/view.ts';
-import type { Access } from '../access.ts';
+import { access } from '../access.ts';
 import { NO_BROKER } from '../live.ts';
 import { AlarmHelp, Fix } from '../manual-link.tsx';
 import { MemberLink } from '../member-name.tsx';
-import type { Store } from '../store.ts';
+import { store, useView, useViewEachSecond } from '../store.ts';
 import { hasUnlistedCauses } from '../tab-title.ts';
-import { useView } from '../use-view.ts';
 import { Moment } from './ages.tsx';
 import './alarms.css';
 
@@ -36,17 +35,12 @@ const SIGNS: Readonly<Record<Severity, string>> = {
   warning: 'M8 1l7.4 13.6H.6zM7 5.6v4.8h2V5.6zM7 11.4v1.8h2v-1.8z',
 };
 
-interface Props {
-  readonly store: Store;
-  readonly access: Access;
-}
-
 /** `linked` is the key of the alarm that a notification is about. Its card comes first. */
-export function Alarms({ store, access, linked }: Props & { readonly linked: string | undefined }) {
-  const alarms = useView(store, (view) => view?.alarms) ?? [];
+export function Alarms({ linked }: { readonly linked: string | undefined }) {
+  const alarms = useView((view) => view?.alarms) ?? [];
   const groups = groupAlarms(alarms);
-  const omitted = useView(store, (view) => view?.omittedAlarms ?? 0);
-  const expanded = useSignal(false);
+  const omitted = useView((view) => view?.omittedAlarms ?? 0);
+  const [isExpanded, setExpanded] = useState(false);
   const { up, why } = store.live.value;
   // Without the broker, only its own alarm is current. The others are from before the outage.
   const outage = groups.find(({ cause }) => why === NO_BROKER && cause.kind === 'broker-down');
@@ -71,7 +65,7 @@ export function Alarms({ store, access, linked }: Props & { readonly linked: str
       {outage && (
         <section class="alarms current" aria-label="Broker alarm">
           <ul>
-            <Alarm group={outage} store={store} access={access} />
+            <Alarm group={outage} />
           </ul>
         </section>
       )}
@@ -81,18 +75,13 @@ export function Alarms({ store, access, linked }: Props & { readonly linked: str
             {up ? 'Active alarms' : 'Last known alarms'}
           </h2>
           <ul>
-            {(expanded.value ? others : others.slice(0, SHOWN)).map((group) => (
-              <Alarm key={group.cause.id} group={group} store={store} access={access} />
+            {(isExpanded ? others : others.slice(0, SHOWN)).map((group) => (
+              <Alarm key={group.cause.id} group={group} />
             ))}
           </ul>
           {others.length > SHOWN && (
-            <button
-              type="button"
-              onClick={() => {
-                expanded.value = !expanded.value;
-              }}
-            >
-              {expanded.value ? 'Show fewer' : `Show ${others.length - SHOWN} more`}
+            <button type="button" onClick={() => setExpanded(!isExpanded)}>
+              {isExpanded ? 'Show fewer' : `Show ${others.length - SHOWN} more`}
             </button>
           )}
           {omitted > 0 && <p class="muted">{plural(omitted, 'more alarm')} not listed</p>}
@@ -102,11 +91,11 @@ export function Alarms({ store, access, linked }: Props & { readonly linked: str
   );
 }
 
-interface GroupProps extends Props {
+interface GroupProps {
   readonly group: AlarmGroup;
 }
 
-function Alarm({ group, store, access }: GroupProps) {
+function Alarm({ group }: GroupProps) {
   const { severity, code, text, sinceMs } = group.cause;
   return (
     <li class="alarm" data-severity={severity} data-code={code}>
@@ -118,22 +107,20 @@ function Alarm({ group, store, access }: GroupProps) {
           <span class="visually-hidden">{MARKS[severity]} </span>
           {text}
         </p>
-        <Advice group={group} store={store} access={access} />
+        <Advice group={group} />
       </div>
       <p class="alarm-when">
-        Since <Moment store={store} atMs={sinceMs} />
+        Since <Moment atMs={sinceMs} />
         {group.cause.isSinceUnknown && ' or earlier'}
-        <Where alarm={group.cause} store={store} />
+        <Where alarm={group.cause} />
       </p>
     </li>
   );
 }
 
 /** The consequences, the fix, and its buttons. On a phone, the commands of a fix cannot be typed. */
-function Advice({ group: { cause, consequences }, store, access }: GroupProps) {
-  // The buttons depend on several members, so they are recomputed once a second.
-  void store.nowMs.value;
-  const view = store.view.peek();
+function Advice({ group: { cause, consequences } }: GroupProps) {
+  const view = useViewEachSecond();
   const urgent = consequences.filter(({ severity }) => severity === 'critical');
   const loaded = buttons.value;
   const choices =
@@ -160,14 +147,9 @@ function Advice({ group: { cause, consequences }, store, access }: GroupProps) {
       {loaded && choices.length > 0 && (
         <div class="alarm-answers">
           {!access.hasToken.value ? (
-            <loaded.TokenPrompt access={access} />
+            <loaded.TokenPrompt />
           ) : (
-            <loaded.CommandButtons
-              key={cause.mend}
-              choices={choices}
-              store={store}
-              access={access}
-            />
+            <loaded.CommandButtons key={cause.mend} choices={choices} />
           )}
         </div>
       )}
@@ -220,13 +202,13 @@ function Consequences({ group: { cause, consequences } }: { readonly group: Alar
   );
 }
 
-function Where({ alarm, store }: { readonly alarm: AlarmView; readonly store: Store }) {
-  const manyZones = useView(store, (view) => Object.keys(view?.zones ?? {}).length > 1);
+function Where({ alarm }: { readonly alarm: AlarmView }) {
+  const manyZones = useView((view) => Object.keys(view?.zones ?? {}).length > 1);
   const ids = [...new Set([alarm.member, alarm.pad])].filter((id) => id !== null);
   return (
     <span class="alarm-where">
       {ids.map((id) => (
-        <MemberLink key={id} store={store} id={id} />
+        <MemberLink key={id} id={id} />
       ))}
       {ids.length === 0 && manyZones && alarm.zone !== null && ` zone ${alarm.zone}`}
     </span>
@@ -234,10 +216,10 @@ function Where({ alarm, store }: { readonly alarm: AlarmView; readonly store: St
 }
 
 /** The numbers of robots, pads and alarms. Screen readers announce changes. */
-export function Summary({ store }: { readonly store: Store }) {
+export function Summary() {
   const isLive = store.live.value.up;
-  const outage = useView(store, (view) => (view && isLive ? outageOf(view) : null), [isLive]);
-  const text = useView(store, (view) => view && summaryOf(view, isLive), [isLive]);
+  const outage = useView((view) => (view && isLive ? outageOf(view) : null), [isLive]);
+  const text = useView((view) => view && summaryOf(view, isLive), [isLive]);
   return (
     <p role="status" class="summary">
       {outage !== null && <strong class="bad">{outage}. </strong>}

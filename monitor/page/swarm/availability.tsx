@@ -3,16 +3,10 @@
 import { formatWholeSeconds } from '../../view/format.ts';
 import { requestText } from '../../view/requests.ts';
 import type { RobotView } from '../../view/view.ts';
-import type { Store } from '../store.ts';
+import { store } from '../store.ts';
 import { Fact, PanelFacts } from './facts.tsx';
 
-export function Availability({
-  robot,
-  store,
-}: {
-  readonly robot: RobotView;
-  readonly store: Store;
-}) {
+export function Availability({ robot }: { readonly robot: RobotView }) {
   const { available, unavailableReason = '', availabilityEndsAtMs = 0, requests = [] } = robot;
   const leftMs = availabilityEndsAtMs - store.nowMs.value;
   return (

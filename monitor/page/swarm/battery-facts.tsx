@@ -1,21 +1,16 @@
 /** The battery's part of a robot's panel. */
+
 import { useRef } from 'preact/hooks';
 import { formatWholeSeconds } from '../../view/format.ts';
 import { isCurrent } from '../../view/members.ts';
 import type { RobotView } from '../../view/view.ts';
-import type { Access } from '../access.ts';
-import type { Store } from '../store.ts';
+import { access } from '../access.ts';
+import { store } from '../store.ts';
 import type { CommandOption } from './command-options.ts';
 import { CommandButtons } from './commands.tsx';
 import { Fact, PanelFacts } from './facts.tsx';
 
-interface Props {
-  readonly robot: RobotView;
-  readonly store: Store;
-  readonly access: Access;
-}
-
-export function BatteryKnowledge({ robot, store, access }: Props) {
+export function BatteryKnowledge({ robot }: { readonly robot: RobotView }) {
   const learned = learnedLines(robot);
   // The button stays after its command has worked, to keep the focus and show the outcome.
   const hasLearned = useRef(false);
@@ -37,12 +32,7 @@ export function BatteryKnowledge({ robot, store, access }: Props) {
         </p>
       )}
       {mayCommand && hasLearned.current && (
-        <CommandButtons
-          member={robot}
-          store={store}
-          access={access}
-          choices={[relearnCommand(robot)]}
-        />
+        <CommandButtons member={robot} choices={[relearnCommand(robot)]} />
       )}
     </section>
   );
@@ -53,15 +43,13 @@ function relearnCommand({ id, name = id }: RobotView): CommandOption {
   return ['relearn', { title: 'Forget learned values', button: `Let ${name} relearn`, does }];
 }
 
-function Lines({
-  name,
-  lines,
-  none,
-}: {
+interface LinesProps {
   readonly name: string;
   readonly lines: readonly string[];
   readonly none: string;
-}) {
+}
+
+function Lines({ name, lines, none }: LinesProps) {
   return (
     <Fact name={name}>
       {lines.length === 0 && <span class="unknown">{none}</span>}

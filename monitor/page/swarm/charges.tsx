@@ -1,11 +1,9 @@
 /** The numbers of completed and interrupted charges, from the history. */
 import type { ChargeCounts } from '../../view/charges.ts';
-import type { Store } from '../store.ts';
-import { useView } from '../use-view.ts';
+import { useView } from '../store.ts';
 import { Moment } from './ages.tsx';
 
 interface CountProps {
-  readonly store: Store;
   /** The counts of one or more pads, which are summed. */
   readonly counts: readonly ChargeCounts[];
   /** The start of the range, and a phrase for it. */
@@ -13,8 +11,8 @@ interface CountProps {
   readonly period: string;
 }
 
-export function ChargeCount({ store, counts, fromMs, period }: CountProps) {
-  const sinceMs = useView(store, (view) => view?.hub.historySinceMs ?? null);
+export function ChargeCount({ counts, fromMs, period }: CountProps) {
+  const sinceMs = useView((view) => view?.hub.historySinceMs ?? null);
   const sum = (outcome: keyof ChargeCounts) => counts.reduce((all, one) => all + one[outcome], 0);
   const [interrupted, unknown] = [sum('interrupted'), sum('unknown')];
   return (
@@ -22,7 +20,7 @@ export function ChargeCount({ store, counts, fromMs, period }: CountProps) {
       {sinceMs !== null && sinceMs <= fromMs && `Charges in the last ${period}`}
       {sinceMs !== null && sinceMs > fromMs && (
         <>
-          Charges since <Moment store={store} atMs={sinceMs} />
+          Charges since <Moment atMs={sinceMs} />
         </>
       )}
       {sinceMs === null && 'Recorded charges'}: {sum('completed')}&nbsp;completed,{' '}

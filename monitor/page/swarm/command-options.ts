@@ -126,17 +126,13 @@ export function fleetCommands(listed: readonly RobotView[]): FleetCommand[] {
     'Not charged while on hold',
     toPark.filter((robot) => robot.held),
   );
-  const tooOld = note(
-    'Skipped because their release cannot park',
-    running.filter(({ software }) => software?.version === null),
-  );
   const skipped = note('Skipped because disabled, on hold or faulty', inRepair);
   return [
     command(
       'park',
       'Park',
       toPark,
-      `The robots in this list stop working, and are kept charged until you resume them.${held}${tooOld}`,
+      `The robots in this list stop working, and are kept charged until you resume them.${held}`,
     ),
     command(
       'resume',
@@ -233,9 +229,8 @@ function canRequest(robot: RobotView): boolean {
   );
 }
 
-/** The releases that report no version do not know this command either. */
-function canPark({ parkedBy, software }: RobotView): boolean {
-  return parkedBy !== 'operator' && software?.version !== null;
+function canPark({ parkedBy }: RobotView): boolean {
+  return parkedBy !== 'operator';
 }
 
 function resumeText(

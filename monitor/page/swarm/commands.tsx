@@ -2,12 +2,13 @@
  * The command buttons of one member. Each explains its effect, asks for confirmation, and then
  * shows the outcome.
  */
+
 import { useEffect, useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { isRemoved, namesOf } from '../../view/members.ts';
 import type { PadView, RobotView } from '../../view/view.ts';
-import type { Access } from '../access.ts';
+import { access } from '../access.ts';
 import { TokenForm } from '../access-control.tsx';
-import type { Store } from '../store.ts';
+import { store } from '../store.ts';
 import {
   type CommandOption,
   type CommandText,
@@ -19,55 +20,43 @@ import {
 
 export { answersTo } from './command-options.ts';
 
-interface Props {
-  readonly member: RobotView | PadView;
-  readonly store: Store;
-  readonly access: Access;
-}
-
 export type Outcome = { readonly ok: boolean; readonly text: string } | null;
 
-export function Commands({ member, store, access }: Props) {
+export function Commands({ member }: { readonly member: RobotView | PadView }) {
   const choices = commandsTo(member, namesOf(store.view.peek()));
-  if (!store.commands.value) {
-    return (
-      <section class="commands">
-        <h3>Commands</h3>
-        <p class="muted">Read-only. Start the monitor with --tokens FILE to enable commands.</p>
-      </section>
-    );
-  }
-  if (!access.hasToken.value) {
-    return (
-      <section class="commands">
-        <h3>Commands</h3>
-        <TokenPrompt access={access} />
-      </section>
-    );
-  }
   return (
     <section class="commands">
       <h3>Commands</h3>
-      {choices.length === 0 && !isRemoved(member) && (
-        <p class="muted">Commands are available when {member.name ?? member.id} reports again.</p>
+      {!store.commands.value ? (
+        <p class="muted">Read-only. Start the monitor with --tokens FILE to enable commands.</p>
+      ) : !access.hasToken.value ? (
+        <TokenPrompt />
+      ) : (
+        <>
+          {choices.length === 0 && !isRemoved(member) && (
+            <p class="muted">
+              Commands are available when {member.name ?? member.id} reports again.
+            </p>
+          )}
+          <CommandButtons member={member} choices={choices} />
+        </>
       )}
-      <CommandButtons member={member} store={store} access={access} choices={choices} />
     </section>
   );
 }
 
-export function TokenPrompt({ access }: Pick<Props, 'access'>) {
+export function TokenPrompt() {
   return (
     <details>
       <summary>Enter a token to send commands</summary>
-      <TokenForm access={access} onDone={() => {}} />
+      <TokenForm />
     </details>
   );
 }
 
-interface ButtonsProps extends Omit<Props, 'member'> {
+interface ButtonsProps {
   /** The recipient of the choices whose request names none. */
-  readonly member?: Props['member'];
+  readonly member?: RobotView | PadView;
   readonly choices: readonly CommandOption[];
 }
 
@@ -76,7 +65,7 @@ function keyOf([verb, { button, request }]: CommandOption): string {
   return JSON.stringify([verb, button, request]);
 }
 
-export function CommandButtons({ member, store, access, choices }: ButtonsProps) {
+export function CommandButtons({ member, choices }: ButtonsProps) {
   const [asking, setAsking] = useState<string | null>(null);
   const [busy, setBusy] = useState(false);
   const [outcome, setOutcome] = useState<Outcome>(null);

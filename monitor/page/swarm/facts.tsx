@@ -1,16 +1,11 @@
 /** A definition list of names and short values. */
-import type { ComponentChildren } from 'preact';
+import type { ComponentChildren, RenderableProps } from 'preact';
 
 export type FactList = readonly (readonly [name: string, value: string])[];
 
-interface Props {
-  readonly class: string;
-  readonly facts: FactList;
-}
-
-export function Facts({ class: look, facts }: Props) {
+export function Facts({ facts }: { readonly facts: FactList }) {
   return (
-    <dl class={look}>
+    <dl class="facts">
       {facts.map(([name, value]) => (
         <div key={name}>
           <dt>{name}</dt>
@@ -21,13 +16,7 @@ export function Facts({ class: look, facts }: Props) {
   );
 }
 
-export function Fact({
-  name,
-  children,
-}: {
-  readonly name: string;
-  readonly children: ComponentChildren;
-}) {
+export function Fact({ name, children }: RenderableProps<{ name: string }>) {
   return (
     <div>
       <dt>{name}</dt>

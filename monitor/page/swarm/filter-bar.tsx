@@ -1,29 +1,26 @@
 /** Filters a large swarm by zone, name and phase. Hidden for a small swarm with one zone. */
-import type { Signal } from '@preact/signals';
+
 import { useId } from 'preact/hooks';
 import { compareIds } from '../../view/format.ts';
-import type { Store } from '../store.ts';
-import { useView } from '../use-view.ts';
+import { useView, useViewEachSecond } from '../store.ts';
 import { PhaseSign } from './phase.tsx';
-import { countPhases } from './robot-order.ts';
+import { countPhases, type RobotFilter } from './robot-order.ts';
 import { statusLabel } from './status.ts';
 import './filter-bar.css';
 
 const SEEN_AT_ONCE = 15;
 
 interface Props {
-  readonly store: Store;
-  readonly zone: Signal<string | null>;
-  readonly text: Signal<string>;
-  readonly phase: Signal<string | null>;
+  readonly filter: RobotFilter;
+  onChange(filter: RobotFilter): void;
 }
 
-export function FilterBar({ store, zone, text, phase }: Props) {
+export function FilterBar({ filter, onChange }: Props) {
   const field = useId();
   const choice = useId();
-  const names = useView(store, (view) => JSON.stringify(Object.keys(view?.zones ?? {})));
+  const names = useView((view) => JSON.stringify(Object.keys(view?.zones ?? {})));
   const zones = (JSON.parse(names) as string[]).sort(compareIds);
-  const isLarge = useView(store, (view) => Object.keys(view?.robots ?? {}).length > SEEN_AT_ONCE);
+  const isLarge = useView((view) => Object.keys(view?.robots ?? {}).length > SEEN_AT_ONCE);
   if (!isLarge && zones.length < 2) return null;
   return (
     <search class="filter-bar">
@@ -35,10 +32,8 @@ export function FilterBar({ store, zone, text, phase }: Props) {
           placeholder="robot or pad"
           autocomplete="off"
           spellcheck={false}
-          value={text.value}
-          onInput={(event) => {
-            text.value = event.currentTarget.value;
-          }}
+          value={filter.text}
+          onInput={(event) => onChange({ ...filter, text: event.currentTarget.value })}
         />
       </span>
       {zones.length > 1 && (
@@ -46,12 +41,11 @@ export function FilterBar({ store, zone, text, phase }: Props) {
           <label for={choice}>Zone</label>
           <select
             id={choice}
-            value={zone.value ?? ''}
-            onChange={(event) => {
-              const { selectedIndex } = event.currentTarget;
-              // Select by index and not by value, since a zone may have any name.
-              zone.value = selectedIndex === 0 ? null : (zones[selectedIndex - 1] ?? null);
-            }}
+            value={filter.zone ?? ''}
+            // Select by index and not by value, since a zone may have any name.
+            onChange={({ currentTarget }) =>
+              onChange({ ...filter, zone: zones[currentTarget.selectedIndex - 1] ?? null })
+            }
           >
             <option value="">All {zones.length}</option>
             {zones.map((id) => (
@@ -62,23 +56,15 @@ export function FilterBar({ store, zone, text, phase }: Props) {
           </select>
         </span>
       )}
-      <PhaseCounts store={store} zone={zone.value} phase={phase} />
+      <PhaseCounts filter={filter} onChange={onChange} />
     </search>
   );
 }
 
-interface CountProps {
-  readonly store: Store;
-  readonly zone: string | null;
-  readonly phase: Signal<string | null>;
-}
-
-function PhaseCounts({ store, zone, phase }: CountProps) {
-  // Re-render only once a second, because this counts all robots.
-  void store.nowMs.value;
-  const view = store.view.peek();
-  const counts = view === null ? [] : countPhases(view, zone);
-  const chosen = phase.value;
+function PhaseCounts({ filter, onChange }: Props) {
+  const view = useViewEachSecond();
+  const counts = view === null ? [] : countPhases(view, filter.zone);
+  const chosen = filter.phase;
   // Keep the selected phase listed even if no robot is in it, so that it can be deselected.
   const shown =
     chosen !== null && !counts.some(([name]) => name === chosen)
@@ -94,9 +80,7 @@ function PhaseCounts({ store, zone, phase }: CountProps) {
           class="phase"
           data-phase={name}
           aria-pressed={chosen === name}
-          onClick={() => {
-            phase.value = chosen === name ? null : name;
-          }}
+          onClick={() => onChange({ ...filter, phase: chosen === name ? null : name })}
         >
           <PhaseSign phase={name} />
           {statusLabel(name === 'unknown' ? null : name)} <span class="number">{count}</span>

@@ -1,24 +1,19 @@
 /** The buttons that park or resume all robots of the robot table. */
+
 import { useRef, useState } from 'preact/hooks';
 import { formatList, plural } from '../../view/format.ts';
 import { COMMAND_LIMIT } from '../../view/wire.ts';
-import type { Access } from '../access.ts';
+import { access } from '../access.ts';
 import { lookup } from '../lookup.ts';
-import type { Store } from '../store.ts';
+import { store } from '../store.ts';
 import { type FleetCommand, fleetCommands } from './command-options.ts';
 import { Confirm, type Outcome } from './commands.tsx';
-
-interface Props {
-  readonly ids: readonly string[];
-  readonly store: Store;
-  readonly access: Access;
-}
 
 /** This pace leaves room for the operator's other commands, and for jitter. */
 const BURST = COMMAND_LIMIT.burst / 2;
 const INTERVAL_MS = 1100 / COMMAND_LIMIT.perSecond;
 
-export function FleetCommands({ ids, store, access }: Props) {
+export function FleetCommands({ ids }: { readonly ids: readonly string[] }) {
   const [chosen, setChosen] = useState<FleetCommand | null>(null);
   const [busy, setBusy] = useState(false);
   const [outcome, setOutcome] = useState<Outcome>(null);
@@ -37,7 +32,7 @@ export function FleetCommands({ ids, store, access }: Props) {
     setChosen(command);
     setBusy(true);
     setOutcome({ ok: true, text: 'Sending. Keep this page open...' });
-    setOutcome(await sendToAll(access, command, reason));
+    setOutcome(await sendToAll(command, reason));
     setBusy(false);
     close();
   };
@@ -80,7 +75,6 @@ export function FleetCommands({ ids, store, access }: Props) {
 }
 
 async function sendToAll(
-  access: Access,
   { verb, ids, title }: FleetCommand,
   reason: string | null,
 ): Promise<Outcome> {

@@ -1,19 +1,14 @@
 /** A map of the pads and robots with known positions. Renders nothing if there are none. */
+
 import { useMemo } from 'preact/hooks';
 import { plural } from '../../view/format.ts';
-import type { Store } from '../store.ts';
+import { useViewEachSecond } from '../store.ts';
 import { type MapItem, type MapScene, sceneOf } from './map-scene.ts';
 import './map.css';
 
-interface Props {
-  readonly store: Store;
-  readonly zone: string | null;
-}
-
-export function SwarmMap({ store, zone }: Props) {
-  // Re-render once a second, which is enough to show movement.
-  void store.nowMs.value;
-  const view = store.view.peek();
+export function SwarmMap({ zone }: { readonly zone: string | null }) {
+  // Once a second is enough to show movement.
+  const view = useViewEachSecond();
   const shown = useMemo(() => new Map<string | null, MapScene['corners']>(), []);
   const scene = view === null ? null : sceneOf(view, zone, shown.get(zone));
   if (scene === null) return null;

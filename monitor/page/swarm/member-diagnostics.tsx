@@ -1,37 +1,27 @@
 /** The protocol diagnostics at the end of a member's panel. */
+
 import { useState } from 'preact/hooks';
 import { formatWholeSeconds } from '../../view/format.ts';
 import type { PadView, RobotView } from '../../view/view.ts';
-import type { Access } from '../access.ts';
+import { access } from '../access.ts';
 import { MemberLink } from '../member-name.tsx';
-import type { Store } from '../store.ts';
+import { store } from '../store.ts';
 import { Heard } from './ages.tsx';
 import { protocolCommands } from './command-options.ts';
 import { CommandButtons } from './commands.tsx';
 import { Fact, PanelFacts } from './facts.tsx';
 
-interface Props {
-  readonly member: RobotView | PadView;
-  readonly store: Store;
-  readonly access: Access;
-}
-
-export function Diagnostics({ member, store, access }: Props) {
+export function Diagnostics({ member }: { readonly member: RobotView | PadView }) {
   const [isOpen, setOpen] = useState(false);
   const mayCommand = isOpen && store.commands.value && access.hasToken.value;
   return (
     <details class="panel-more" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
       <summary>Protocol diagnostics</summary>
       {'queue' in member ? <PadDetails pad={member} /> : <RobotDetails robot={member} />}
-      <MemberDetails member={member} store={store} />
+      <MemberDetails member={member} />
       {mayCommand && !('queue' in member) && (
         <div class="commands">
-          <CommandButtons
-            member={member}
-            store={store}
-            access={access}
-            choices={protocolCommands(member)}
-          />
+          <CommandButtons member={member} choices={protocolCommands(member)} />
         </div>
       )}
     </details>
@@ -67,19 +57,13 @@ function PadDetails({ pad }: { readonly pad: PadView }) {
   );
 }
 
-function MemberDetails({
-  member,
-  store,
-}: {
-  readonly member: RobotView | PadView;
-  readonly store: Store;
-}) {
+function MemberDetails({ member }: { readonly member: RobotView | PadView }) {
   const { health, clock, leader, epoch, heardAtMs, zone, standing, boot, via } = member;
   const dropped = Object.entries(health.dropped);
   return (
     <PanelFacts>
       <Fact name="Last update">
-        <Heard store={store} sinceMs={heardAtMs} />
+        <Heard sinceMs={heardAtMs} />
       </Fact>
       <Fact name="ID">{member.id}</Fact>
       <Fact name="Zone">{zone ?? 'unknown'}</Fact>
@@ -91,7 +75,7 @@ function MemberDetails({
       <Fact name="Boot number">{boot ?? 'unknown'}</Fact>
       {via !== null && (
         <Fact name="Gateway">
-          <MemberLink store={store} id={via} />
+          <MemberLink id={via} />
         </Fact>
       )}
       <Fact name="Frames sent">{health.sent ?? 'not reported'}</Fact>

@@ -1,15 +1,15 @@
 /** The history in a member's panel: its logbook, battery levels and number of charges. */
 import { useState } from 'preact/hooks';
 import type { ChargesAnswer } from '../../view/charges.ts';
-import type { LogbookAnswer } from '../../view/logbook.ts';
+import type { LogbookAnswer, LogbookEntry } from '../../view/logbook.ts';
 import type { SeriesAnswer } from '../../view/wire.ts';
-import { useName } from '../member-name.tsx';
-import { RangeButtons } from '../range-buttons.tsx';
-import type { Store } from '../store.ts';
-import { useView } from '../use-view.ts';
+import { AlarmHelp } from '../manual-link.tsx';
+import { MemberLink, useName } from '../member-name.tsx';
+import { type Range, RangeButtons } from '../range-buttons.tsx';
+import { store, useView } from '../store.ts';
+import { Age, Moment } from './ages.tsx';
 import { BatteryChart } from './battery-chart.tsx';
 import { ChargeCount } from './charges.tsx';
-import { Logbook } from './logbook.tsx';
 import { DAY_MS, useRecent } from './use-recent.ts';
 
 const RANGES = [
@@ -18,10 +18,8 @@ const RANGES = [
   { name: '7 d', lengthMs: 7 * DAY_MS },
   { name: '30 d', lengthMs: 30 * DAY_MS },
 ] as const;
-type Range = (typeof RANGES)[number];
 
 interface Props {
-  readonly store: Store;
   readonly kind: 'robot' | 'pad';
   readonly id: string;
 }
@@ -33,11 +31,7 @@ export function MemberHistory(props: Props) {
       <div class="section-head">
         <h3 id="member-history-title">Logbook</h3>
         <p class="buttons">
-          <RangeButtons
-            ranges={RANGES}
-            chosenMs={range.lengthMs}
-            onChoose={(one) => setRange(one)}
-          />
+          <RangeButtons ranges={RANGES} chosenMs={range.lengthMs} onChoose={setRange} />
         </p>
       </div>
       {/* The key discards the previous range's data, which would appear under the new label. */}
@@ -46,26 +40,21 @@ export function MemberHistory(props: Props) {
   );
 }
 
-function Records({
-  store,
-  kind,
-  id,
-  range: { name, lengthMs },
-}: Props & { readonly range: Range }) {
-  const memberName = useName(store, id);
+function Records({ kind, id, range: { name, lengthMs } }: Props & { readonly range: Range }) {
+  const memberName = useName(id);
   const member = encodeURIComponent(id);
-  const logbook = useRecent<LogbookAnswer>(store, `logbook?member=${member}`, lengthMs);
-  const charges = useRecent<ChargesAnswer>(store, `charges?${kind}=${member}`, lengthMs);
+  const logbook = useRecent<LogbookAnswer>(`logbook?member=${member}`, lengthMs);
+  const charges = useRecent<ChargesAnswer>(`charges?${kind}=${member}`, lengthMs);
   const series = kind === 'robot' ? `series?name=battery&member=${member}` : null;
-  const sinceMs = useView(store, (view) => view?.hub.historySinceMs ?? 0);
-  const levels = useRecent<SeriesAnswer>(store, series, lengthMs, sinceMs);
+  const sinceMs = useView((view) => view?.hub.historySinceMs ?? 0);
+  const levels = useRecent<SeriesAnswer>(series, lengthMs, sinceMs);
   const problem = logbook.problem ?? charges.problem ?? levels.problem;
   if (problem !== null) return <p class="muted">Not available: {problem}.</p>;
   if (logbook.answer === null || charges.answer === null) return <p class="muted">Loading...</p>;
   const { pads, fromMs } = charges.answer;
   return (
     <>
-      <Logbook store={store} answer={logbook.answer} />
+      <Logbook {...logbook.answer} />
       {levels.answer !== null && (
         <BatteryChart
           robot={memberName}
@@ -74,7 +63,7 @@ function Records({
           nowMs={store.nowMs.peek()}
         />
       )}
-      <ChargeCount store={store} counts={Object.values(pads)} fromMs={fromMs} period={name} />
+      <ChargeCount counts={Object.values(pads)} fromMs={fromMs} period={name} />
       {kind === 'robot' && (
         <p>
           <a
@@ -87,5 +76,52 @@ function Records({
         </p>
       )}
     </>
+  );
+}
+
+const SHOWN = 8;
+
+/** What is going on now, and then the newest entries first. */
+function Logbook({ entries, truncated }: LogbookAnswer) {
+  const [isExpanded, setExpanded] = useState(false);
+  if (entries.length === 0) return <p class="muted">Nothing was recorded in this period.</p>;
+  const isWhole = isExpanded || entries.length <= SHOWN;
+  return (
+    <>
+      <ul class="logbook" aria-label="Entries, newest first">
+        {(isWhole ? entries : entries.slice(0, SHOWN)).map((entry) => (
+          <Entry key={entry.id} entry={entry} />
+        ))}
+      </ul>
+      {!isWhole && (
+        <button type="button" onClick={() => setExpanded(true)}>
+          Show {entries.length - SHOWN} more
+        </button>
+      )}
+      {isWhole && truncated && <p class="muted">Only the newest {entries.length} are listed.</p>}
+    </>
+  );
+}
+
+function Entry({ entry }: { readonly entry: LogbookEntry }) {
+  const { kind, severity, atMs, untilMs, text, code, other } = entry;
+  return (
+    <li data-kind={kind} data-level={severity} data-ongoing={untilMs === null ? 'yes' : 'no'}>
+      <span class="logbook-time">
+        {untilMs === null ? (
+          <>
+            Now, for {entry.isSinceUnknown && 'at least '}
+            <Age sinceMs={atMs} />
+          </>
+        ) : (
+          <Moment atMs={atMs} />
+        )}
+      </span>
+      <span class="logbook-text">{text}</span>
+      <span class="logbook-links">
+        {other !== null && <MemberLink id={other} />}
+        {kind === 'alarm' && code !== null && <AlarmHelp code={code} />}
+      </span>
+    </li>
   );
 }

@@ -3,16 +3,10 @@
 import { parkedByText, phaseLabel } from '../../view/format.ts';
 import { isRemoved, isUnheard } from '../../view/members.ts';
 import type { PadView, RobotView } from '../../view/view.ts';
-import type { Store } from '../store.ts';
 import { Age } from './ages.tsx';
 import { SoftwareMarks } from './software.tsx';
 
-interface Props {
-  readonly member: RobotView | PadView;
-  readonly store: Store;
-}
-
-export function MemberMarks({ member, store }: Props) {
+export function MemberMarks({ member }: { readonly member: RobotView | PadView }) {
   const { online, unknown, onlineSinceMs, heardAtMs, stale, looked, fault, standing } = member;
   const isPad = 'queue' in member;
   // An offline member's alarm may have ended since.
@@ -27,7 +21,7 @@ export function MemberMarks({ member, store }: Props) {
           {awaySinceMs !== null && (
             <>
               {' '}
-              for <Age store={store} sinceMs={awaySinceMs} />
+              for <Age sinceMs={awaySinceMs} />
             </>
           )}
           {looked && (isPad ? ', dismissed' : ', acknowledged')}
@@ -51,7 +45,7 @@ export function MemberMarks({ member, store }: Props) {
       {isPad && !member.retired && member.service !== 'open' && (
         <span class="mark warn">{phaseLabel(member.service)}</span>
       )}
-      <SoftwareMarks member={member} store={store} />
+      <SoftwareMarks member={member} />
     </span>
   );
 }

@@ -5,12 +5,10 @@ import { formatWholeSeconds } from '../../view/format.ts';
 import { isCurrent, statusOf } from '../../view/members.ts';
 import type { Reported } from '../../view/telemetry.ts';
 import type { RobotView } from '../../view/view.ts';
-import type { Access } from '../access.ts';
 import { Lazy } from '../lazy.tsx';
 import { lookup } from '../lookup.ts';
 import { closePanel } from '../route.ts';
-import type { Store } from '../store.ts';
-import { useView } from '../use-view.ts';
+import { store, useView } from '../store.ts';
 import { Age, Expected, Heard, Moment } from './ages.tsx';
 import { Battery } from './battery.tsx';
 import { Commands } from './commands.tsx';
@@ -29,17 +27,11 @@ const loadBattery = async () => (await import('./battery-facts.tsx')).BatteryKno
 const loadDiagnostics = async () => (await import('./member-diagnostics.tsx')).Diagnostics;
 const loadHistory = async () => (await import('./member-history.tsx')).MemberHistory;
 
-interface Props {
-  readonly id: string;
-  readonly store: Store;
-  readonly access: Access;
-}
-
-export function MemberPanel({ id, store, access }: Props) {
+export function MemberPanel({ id }: { readonly id: string }) {
   const dialog = useRef<HTMLDialogElement>(null);
   const isLeaving = useRef(false);
-  const robot = useView(store, (view) => lookup(view?.robots, id), [id]);
-  const pad = useView(store, (view) => lookup(view?.pads, id), [id]);
+  const robot = useView((view) => lookup(view?.robots, id), [id]);
+  const pad = useView((view) => lookup(view?.pads, id), [id]);
   useLayoutEffect(() => {
     dialog.current?.showModal();
     // Closing the dialog before it is removed returns the focus to where it was.
@@ -70,65 +62,60 @@ export function MemberPanel({ id, store, access }: Props) {
           Close
         </button>
       </header>
-      <NotLive store={store} />
+      <NotLive />
       {member === null && (
         <p class="notice">Unknown member {id}. It may have been removed from the swarm.</p>
       )}
-      {member !== null && <MemberMarks member={member} store={store} />}
-      {robot !== null && <RobotFacts robot={robot} store={store} />}
+      {member !== null && <MemberMarks member={member} />}
+      {robot !== null && <RobotFacts robot={robot} />}
       {robot?.available !== undefined && (
-        <Lazy what="availability" load={loadAvailability} props={{ robot, store }} />
+        <Lazy what="availability" load={loadAvailability} props={{ robot }} />
       )}
       {pad !== null && (
         <>
-          <Occupant pad={pad} store={store} />
-          <Queue pad={pad} store={store} shown={Number.POSITIVE_INFINITY} />
+          <Occupant pad={pad} />
+          <Queue pad={pad} shown={Number.POSITIVE_INFINITY} />
         </>
       )}
-      {member !== null && <SoftwareFacts member={member} store={store} />}
+      {member !== null && <SoftwareFacts member={member} />}
       {member?.links && <Links links={member.links} />}
-      {member !== null && <Commands member={member} store={store} access={access} />}
-      {robot !== null && (
-        <Lazy what="battery details" load={loadBattery} props={{ robot, store, access }} />
-      )}
+      {member !== null && <Commands member={member} />}
+      {robot !== null && <Lazy what="battery details" load={loadBattery} props={{ robot }} />}
       {(robot !== null || pad?.corridor === false) && (
         <Lazy
           what="logbook"
           load={loadHistory}
-          props={{ store, id, kind: robot ? 'robot' : 'pad' } as const}
+          props={{ id, kind: robot ? 'robot' : 'pad' } as const}
         />
       )}
-      {member?.software && store.commands.value && <OutputSection id={id} access={access} />}
-      {member !== null && (
-        <Lazy what="diagnostics" load={loadDiagnostics} props={{ member, store, access }} />
-      )}
+      {member?.software && store.commands.value && <OutputSection id={id} />}
+      {member !== null && <Lazy what="diagnostics" load={loadDiagnostics} props={{ member }} />}
     </dialog>
   );
 }
 
 /** Repeats the live banner, which the panel covers. */
-function NotLive({ store }: { readonly store: Store }) {
+function NotLive() {
   if (store.live.value.up) return null;
   return (
     <p class="not-live">
-      Not live since <Moment store={store} atMs={store.live.value.sinceMs} />. This is the last
-      known state.
+      Not live since <Moment atMs={store.live.value.sinceMs} />. This is the last known state.
     </p>
   );
 }
 
-function RobotFacts({ robot, store }: { readonly robot: RobotView; readonly store: Store }) {
+function RobotFacts({ robot }: { readonly robot: RobotView }) {
   const { phaseSinceMs, battery, charging, waiting, heardAtMs } = robot;
   const wait = robot.online === false ? null : robot.wait;
-  const reported = useWaitText(store, waiting);
+  const reported = useWaitText(waiting);
   return (
     <PanelFacts>
       <Fact name="Status">
-        <RobotStatus robot={robot} store={store} />
+        <RobotStatus robot={robot} />
         {phaseSinceMs !== null && statusOf(robot) === robot.phase && (
           <>
             {' '}
-            for <Age store={store} sinceMs={phaseSinceMs} />
+            for <Age sinceMs={phaseSinceMs} />
           </>
         )}
       </Fact>
@@ -136,10 +123,10 @@ function RobotFacts({ robot, store }: { readonly robot: RobotView; readonly stor
         <Battery percent={battery} />
         {charging === false && isCurrent(robot) && robot.place === 'docked' && ', not charging'}
       </Fact>
-      <ChargeEnd robot={robot} store={store} />
+      <ChargeEnd robot={robot} />
       {wait !== null && (
         <Fact name="Queue">
-          <QueuePosition store={store} robot={robot} />
+          <QueuePosition robot={robot} />
         </Fact>
       )}
       {reported !== null && (
@@ -151,21 +138,21 @@ function RobotFacts({ robot, store }: { readonly robot: RobotView; readonly stor
       {wait !== null && (
         <>
           <Fact name="Queued for">
-            <Age store={store} sinceMs={wait.sinceMs} />
+            <Age sinceMs={wait.sinceMs} />
           </Fact>
           <Fact name="ETA">
-            <Expected store={store} inMs={wait.expectedMs} />
+            <Expected inMs={wait.expectedMs} />
           </Fact>
         </>
       )}
       <Fact name="Last update">
-        <Heard store={store} sinceMs={heardAtMs} />
+        <Heard sinceMs={heardAtMs} />
       </Fact>
     </PanelFacts>
   );
 }
 
-function ChargeEnd({ robot, store }: { readonly robot: RobotView; readonly store: Store }) {
+function ChargeEnd({ robot }: { readonly robot: RobotView }) {
   if (statusOf(robot) !== 'charging' || robot.standby) return null;
   const leftMs = (robot.chargeEndsAtMs ?? 0) - store.nowMs.value;
   const isKnown = leftMs > 0 && store.live.value.up;

@@ -1,6 +1,6 @@
 /** One card per pad, with its occupant and its queue. */
 
-import { useSignal } from '@preact/signals';
+import { useState } from 'preact/hooks';
 import { blockers } from '../../view/blockers.ts';
 import type { ChargesAnswer } from '../../view/charges.ts';
 import { compareIds } from '../../view/format.ts';
@@ -10,8 +10,8 @@ import type { PadView, SwarmView, WaitView } from '../../view/view.ts';
 import { lookup } from '../lookup.ts';
 import { MemberLink, useName } from '../member-name.tsx';
 import { memberHash } from '../route.ts';
-import type { Store } from '../store.ts';
-import { useView } from '../use-view.ts';
+import { useView, useViewEachSecond } from '../store.ts';
+import { Table } from '../table.tsx';
 import { Age, Expected, Moment } from './ages.tsx';
 import { Battery } from './battery.tsx';
 import { ChargeCount } from './charges.tsx';
@@ -29,35 +29,15 @@ const PER_PAGE = 12;
 /** The pad's panel shows the rest of the queue. */
 const QUEUE_SHOWN = 6;
 
-interface Props {
-  readonly store: Store;
-  readonly zone: string | null;
-  readonly text: string;
-}
-
-export function Pads({ store, zone, text }: Props) {
-  const turned = useSignal(0);
-  // Re-render once a second to pick up added or removed pads. The cards update themselves.
-  void store.nowMs.value;
-  const ids = padIds(store.view.peek(), zone, text);
-  const page = pageOf(ids, turned.value, PER_PAGE);
-  const hasHistory = useView(store, (view) => view?.hub.historyBytes != null);
-  const { answer, problem } = useRecent<ChargesAnswer>(
-    store,
-    hasHistory ? 'charges' : null,
-    DAY_MS,
-  );
+export function Pads({ zone, text }: { readonly zone: string | null; readonly text: string }) {
+  const [turned, turn] = useState(0);
+  // This picks up added or removed pads. The cards update themselves.
+  const ids = padIds(useViewEachSecond(), zone, text);
+  const page = pageOf(ids, turned, PER_PAGE);
+  const hasHistory = useView((view) => view?.hub.historyBytes != null);
+  const { answer, problem } = useRecent<ChargesAnswer>(hasHistory ? 'charges' : null, DAY_MS);
   const charges = hasHistory && problem === null ? answer : null;
-  const pager = (at: 'top' | 'bottom') => (
-    <Pager
-      what="pads"
-      at={at}
-      page={page}
-      turn={(next) => {
-        turned.value = next;
-      }}
-    />
-  );
+  const pager = (at: 'top' | 'bottom') => <Pager what="pads" at={at} page={page} turn={turn} />;
   return (
     <section aria-labelledby="pads-title">
       <div class="section-head">
@@ -67,7 +47,7 @@ export function Pads({ store, zone, text }: Props) {
       {ids.length === 0 && <p class="notice">No pads{text === '' ? '' : ' match the search'}.</p>}
       <ul class="pads">
         {page.items.map((id) => (
-          <PadCard key={id} id={id} store={store} charges={charges} />
+          <PadCard key={id} id={id} charges={charges} />
         ))}
       </ul>
       {pager('bottom')}
@@ -98,14 +78,13 @@ function padIds(view: SwarmView | null, zone: string | null, text: string): read
 
 interface CardProps {
   readonly id: string;
-  readonly store: Store;
   /** The last day's charges of all pads; null without a history. */
   readonly charges: ChargesAnswer | null;
 }
 
-function PadCard({ id, store, charges }: CardProps) {
-  const pad = useView(store, (view) => lookup(view?.pads, id), [id]);
-  const manyZones = useView(store, (view) => Object.keys(view?.zones ?? {}).length > 1);
+function PadCard({ id, charges }: CardProps) {
+  const pad = useView((view) => lookup(view?.pads, id), [id]);
+  const manyZones = useView((view) => Object.keys(view?.zones ?? {}).length > 1);
   if (pad === null) return null;
   const silent = pad.online === false || pad.stale;
   const counts = lookup(charges?.pads, id);
@@ -113,35 +92,29 @@ function PadCard({ id, store, charges }: CardProps) {
     <li class="pad" data-silent={silent ? 'yes' : 'no'} data-occupied={pad.occupant ? 'yes' : 'no'}>
       <header>
         <h3>
-          <MemberLink store={store} id={id} />
+          <MemberLink id={id} />
         </h3>
         {manyZones && <span class="muted">{pad.zone}</span>}
-        <MemberMarks member={pad} store={store} />
+        <MemberMarks member={pad} />
         {pad.software && (
           <span class="muted secondary pad-software">Roost {softwareText(pad)}</span>
         )}
       </header>
-      <Occupant pad={pad} store={store} />
-      <Queue pad={pad} store={store} shown={QUEUE_SHOWN} />
+      <Occupant pad={pad} />
+      <Queue pad={pad} shown={QUEUE_SHOWN} />
       {charges !== null && (
-        <ChargeCount
-          store={store}
-          counts={counts ? [counts] : []}
-          fromMs={charges.fromMs}
-          period="24 h"
-        />
+        <ChargeCount counts={counts ? [counts] : []} fromMs={charges.fromMs} period="24 h" />
       )}
     </li>
   );
 }
 
 /** The pad's occupant, and any robots that went offline on it, even if their leases have ended. */
-export function Occupant({ pad, store }: { readonly pad: PadView; readonly store: Store }) {
+export function Occupant({ pad }: { readonly pad: PadView }) {
   const { occupant } = pad;
   // After a power cut, only the pad remembers its robot.
   const last = occupant?.robot ?? pad.leftBehind ?? '';
   const isSilent = useView(
-    store,
     (view) => {
       const robot = lookup(view?.robots, last);
       return robot !== null && (isUnheard(robot) || robot.unknown === 'no-data');
@@ -154,17 +127,17 @@ export function Occupant({ pad, store }: { readonly pad: PadView; readonly store
     <>
       {isLost ? null : occupant === null ? (
         <p class="occupant">
-          <Vacancy pad={pad} store={store} />
+          <Vacancy pad={pad} />
         </p>
       ) : (
         <p class="occupant">
           <span class="occupant-name">
-            <MemberLink store={store} id={occupant.robot} />
+            <MemberLink id={occupant.robot} />
           </span>
-          <RobotShort id={occupant.robot} store={store} />
+          <RobotShort id={occupant.robot} />
           {!occupant.isSinceUnknown && (
             <span class="occupant-since">
-              admitted at <Moment store={store} atMs={occupant.sinceMs} />
+              admitted at <Moment atMs={occupant.sinceMs} />
             </span>
           )}
         </p>
@@ -172,7 +145,7 @@ export function Occupant({ pad, store }: { readonly pad: PadView; readonly store
       {lost.map((id) => (
         <p key={id} class="occupant lost">
           <span class="occupant-name">
-            <MemberLink store={store} id={id} />
+            <MemberLink id={id} />
           </span>
           <strong class="bad">Not reporting, may be blocking the pad</strong>
         </p>
@@ -181,18 +154,16 @@ export function Occupant({ pad, store }: { readonly pad: PadView; readonly store
   );
 }
 
-function Vacancy({ pad, store }: { readonly pad: PadView; readonly store: Store }) {
-  // The label depends on all robots, so it is recomputed once a second and not on every delta.
-  void store.nowMs.value;
-  const view = store.view.peek();
+function Vacancy({ pad }: { readonly pad: PadView }) {
+  const view = useViewEachSecond();
   const blocker = view && blockers(view).get(pad.id);
   if (blocker)
     return (
       <>
         <span class="occupant-name">
-          <MemberLink store={store} id={blocker.robot} />
+          <MemberLink id={blocker.robot} />
         </span>
-        <RobotShort id={blocker.robot} store={store} />
+        <RobotShort id={blocker.robot} />
         <strong class="bad">{blocker.isCertain ? 'Blocking the pad' : 'May be on this pad'}</strong>
       </>
     );
@@ -200,24 +171,18 @@ function Vacancy({ pad, store }: { readonly pad: PadView; readonly store: Store 
   return <span class="occupant-name free">{vacancyLabel(pad, robots)}</span>;
 }
 
-function RobotShort({ id, store }: { readonly id: string; readonly store: Store }) {
-  const robot = useView(store, (view) => lookup(view?.robots, id), [id]);
+function RobotShort({ id }: { readonly id: string }) {
+  const robot = useView((view) => lookup(view?.robots, id), [id]);
   if (robot === null) return <span class="unknown">No data yet</span>;
   return (
     <>
-      <Phase robot={robot} store={store} />
+      <Phase robot={robot} />
       <Battery percent={robot.battery} />
     </>
   );
 }
 
-interface QueueProps {
-  readonly pad: PadView;
-  readonly store: Store;
-  readonly shown: number;
-}
-
-export function Queue({ pad, store, shown }: QueueProps) {
+export function Queue({ pad, shown }: { readonly pad: PadView; readonly shown: number }) {
   if (pad.queue.length === 0) {
     const isKnown = isPassive(pad) || isCurrent(pad);
     return isKnown && !pad.retired && <p class="queue-empty">The queue is empty.</p>;
@@ -225,29 +190,17 @@ export function Queue({ pad, store, shown }: QueueProps) {
   const more = pad.queue.length - shown;
   return (
     <>
-      <Obstacle pad={pad} store={store} />
-      <div class="scroll">
-        <table class="queue">
-          <caption class="visually-hidden">Queue of {pad.name ?? pad.id}</caption>
-          <thead>
-            <tr>
-              <th scope="col">Queue</th>
-              <th scope="col">Battery</th>
-              <th scope="col" class="numeric">
-                Queued for
-              </th>
-              <th scope="col" class="numeric">
-                ETA
-              </th>
-            </tr>
-          </thead>
-          <tbody>
-            {pad.queue.slice(0, shown).map((wait) => (
-              <QueueRow key={wait.robot} wait={wait} store={store} />
-            ))}
-          </tbody>
-        </table>
-      </div>
+      <Obstacle pad={pad} />
+      <Table
+        class="queue"
+        caption={`Queue of ${pad.name ?? pad.id}`}
+        heads={['Queue', 'Battery', 'Queued for', 'ETA']}
+        numeric={['Queued for', 'ETA']}
+      >
+        {pad.queue.slice(0, shown).map((wait) => (
+          <QueueRow key={wait.robot} wait={wait} />
+        ))}
+      </Table>
       {more > 0 && (
         <p class="queue-more">
           <a href={memberHash(pad.id)}>
@@ -260,28 +213,28 @@ export function Queue({ pad, store, shown }: QueueProps) {
 }
 
 /** What keeps the first robot in the queue from the pad. The robot table has each robot's reason. */
-function Obstacle({ pad, store }: { readonly pad: PadView; readonly store: Store }) {
+function Obstacle({ pad }: { readonly pad: PadView }) {
   const { robot } = pad.queue[0]!;
-  const waiting = useView(store, (view) => lookup(view?.robots, robot)?.waiting ?? null, [robot]);
-  const name = useName(store, robot);
+  const waiting = useView((view) => lookup(view?.robots, robot)?.waiting ?? null, [robot]);
+  const name = useName(robot);
   if (waiting?.pad !== pad.id || waiting.reason === 'queue') return null;
   return (
     <p>
       {name} is waiting:
-      <WaitReason store={store} waiting={waiting} />
+      <WaitReason waiting={waiting} />
     </p>
   );
 }
 
-function QueueRow({ wait, store }: { readonly wait: WaitView; readonly store: Store }) {
+function QueueRow({ wait }: { readonly wait: WaitView }) {
   const { robot, sinceMs, expectedMs } = wait;
-  const battery = useView(store, (view) => lookup(view?.robots, robot)?.battery ?? null, [robot]);
-  const status = useView(store, (view) => statusIn(view, robot), [robot]);
+  const battery = useView((view) => lookup(view?.robots, robot)?.battery ?? null, [robot]);
+  const status = useView((view) => statusIn(view, robot), [robot]);
   const isAbsent = status === 'offline' || status === null;
   return (
     <tr>
       <th scope="row">
-        <MemberLink store={store} id={robot} />
+        <MemberLink id={robot} />
         {(status === 'working' || isAbsent) && (
           <>
             {' '}
@@ -293,10 +246,10 @@ function QueueRow({ wait, store }: { readonly wait: WaitView; readonly store: St
         <Battery percent={battery} />
       </td>
       <td class="numeric">
-        <Age store={store} sinceMs={sinceMs} />
+        <Age sinceMs={sinceMs} />
       </td>
       <td class="numeric">
-        <Expected store={store} inMs={isAbsent ? null : expectedMs} />
+        <Expected inMs={isAbsent ? null : expectedMs} />
       </td>
     </tr>
   );

@@ -3,8 +3,7 @@
 import { isCurrent, type RobotStatus, reportedStatusOf } from '../../view/members.ts';
 import type { RobotView } from '../../view/view.ts';
 import { lookup } from '../lookup.ts';
-import type { Store } from '../store.ts';
-import { useView } from '../use-view.ts';
+import { store, useView } from '../store.ts';
 import { statusLabel } from './status.ts';
 import './signs.css';
 
@@ -46,11 +45,9 @@ export function PhaseSign({ phase }: { readonly phase: string | null }) {
 }
 
 /** A phase that may be out of date is marked as the robot's last report. */
-export function Phase({ robot, store }: { readonly robot: RobotView; readonly store: Store }) {
+export function Phase({ robot }: { readonly robot: RobotView }) {
   const { pad, charging } = robot;
-  const isPadDown = useView(store, (view) => lookup(view?.pads, pad ?? '')?.online === false, [
-    pad,
-  ]);
+  const isPadDown = useView((view) => lookup(view?.pads, pad ?? '')?.online === false, [pad]);
   const reported = reportedStatusOf(robot);
   // A robot that measures no current reports `charging` until its lease ends, even on a dead pad.
   const phase = reported === 'charging' && charging === null && isPadDown ? 'docked' : reported;

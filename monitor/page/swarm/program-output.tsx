@@ -1,19 +1,15 @@
 /** The prints and tracebacks of a member's program, which are fetched only while they are shown. */
+
 import { useEffect, useState } from 'preact/hooks';
 import type { OutputLine, ProgramOutput } from '../../view/wire.ts';
-import type { Access } from '../access.ts';
+import { access } from '../access.ts';
 import { errorOf } from '../command-answer.ts';
 
 const POLL_MS = 1000;
 /** As many as a member keeps. */
 const MAX_LINES = 1000;
 
-interface Props {
-  readonly id: string;
-  readonly access: Access;
-}
-
-export function OutputSection({ id, access }: Props) {
+export function OutputSection({ id }: { readonly id: string }) {
   const hasToken = access.hasToken.value;
   const [isOpen, setOpen] = useState(false);
   return (
@@ -22,19 +18,19 @@ export function OutputSection({ id, access }: Props) {
       {!hasToken && (
         <p class="muted">Output can contain secrets, so it requires a token that can command.</p>
       )}
-      {hasToken && isOpen && <Lines key={id} id={id} access={access} />}
+      {hasToken && isOpen && <Lines key={id} id={id} />}
     </details>
   );
 }
 
-function Lines({ id, access }: Props) {
+function Lines({ id }: { readonly id: string }) {
   const [lines, setLines] = useState<readonly OutputLine[]>([]);
   const [problem, setProblem] = useState<string | null>(null);
   useEffect(() => {
     let isShown = true;
     const poll = async (cursor: string): Promise<void> => {
       if (!isShown) return;
-      const output = await fetchOutput({ id, access }, cursor);
+      const output = await fetchOutput(id, cursor);
       const hasFailed = typeof output === 'string';
       setProblem(hasFailed ? output : null);
       if (!hasFailed) setLines((known) => [...known, ...output.lines].slice(-MAX_LINES));
@@ -44,7 +40,7 @@ function Lines({ id, access }: Props) {
     return () => {
       isShown = false;
     };
-  }, [id, access]);
+  }, [id]);
   return (
     <>
       {problem !== null && <p class="notice">No output: {problem}.</p>}
@@ -64,7 +60,7 @@ function Lines({ id, access }: Props) {
   );
 }
 
-async function fetchOutput({ id, access }: Props, cursor: string): Promise<ProgramOutput | string> {
+async function fetchOutput(id: string, cursor: string): Promise<ProgramOutput | string> {
   const reply = await access.request(`api/output?${new URLSearchParams({ member: id, cursor })}`);
   if (reply === null) return 'the monitor did not respond';
   if (reply.status === 200) return JSON.parse(reply.text);

@@ -11,17 +11,19 @@ import { type NameOf, namesOf, type RobotStatus, statusOf } from '../../view/mem
 import { outdatedMembers } from '../../view/outdated.ts';
 import type { RobotView, SwarmView } from '../../view/view.ts';
 
-const ROBOT_COLUMNS = [
-  'id',
-  'zone',
-  'phase',
-  'battery',
-  'place',
-  'wait',
-  'expected',
-  'software',
-] as const;
-export type RobotColumn = (typeof ROBOT_COLUMNS)[number];
+/** What each column sorts by. */
+const SORT_KEYS = {
+  id: ({ id, name }) => name ?? id,
+  zone: ({ zone }) => zone,
+  phase: statusOf,
+  battery: ({ battery }) => battery,
+  place: ({ wait }) => (wait === null ? null : (wait.place ?? Number.MAX_SAFE_INTEGER)),
+  // Negated, so that a longer wait sorts higher.
+  wait: ({ wait }) => (wait?.sinceMs == null ? null : -wait.sinceMs),
+  expected: ({ wait }) => wait?.expectedMs ?? null,
+  software: ({ software }) => software?.version ?? null,
+} satisfies Record<string, (robot: RobotView) => number | string | null>;
+export type RobotColumn = keyof typeof SORT_KEYS;
 
 export interface Sorting {
   readonly by: RobotColumn;
@@ -34,6 +36,8 @@ export interface RobotFilter {
   readonly phase: string | null;
   readonly text: string;
 }
+
+export const NO_FILTER: RobotFilter = { zone: null, phase: null, text: '' };
 
 export function orderRobots(
   view: SwarmView,
@@ -50,7 +54,7 @@ export function orderRobots(
         searchTermsOf(robot, namesOf(view)).some((word) => word.toLowerCase().includes(text))),
   );
   const sign = sorting.descending ? -1 : 1;
-  const rows = found.map((robot) => ({ id: robot.id, key: sortKey(robot, sorting.by) }));
+  const rows = found.map((robot) => ({ id: robot.id, key: SORT_KEYS[sorting.by](robot) }));
   rows.sort((a, b) => {
     // Unknown values sort last in both directions.
     if (a.key === null || b.key === null) {
@@ -71,28 +75,6 @@ function searchTermsOf(robot: RobotView, nameOf: NameOf): string[] {
   const reasons = alarms.map(({ reason }) => reason);
   const ids = [id, pad, wait?.pad, via].filter((word) => typeof word === 'string');
   return [...ids, ...ids.map(nameOf), fault ?? '', ...reasons];
-}
-
-function sortKey(robot: RobotView, by: RobotColumn): number | string | null {
-  switch (by) {
-    case 'id':
-      return robot.name ?? robot.id;
-    case 'zone':
-      return robot.zone;
-    case 'phase':
-      return statusOf(robot);
-    case 'battery':
-      return robot.battery;
-    case 'place':
-      return robot.wait === null ? null : (robot.wait.place ?? Number.MAX_SAFE_INTEGER);
-    case 'wait':
-      // Negated, so that a longer wait sorts higher.
-      return robot.wait?.sinceMs == null ? null : -robot.wait.sinceMs;
-    case 'software':
-      return robot.software ? (robot.software.version ?? '0') : null;
-    case 'expected':
-      return robot.wait?.expectedMs ?? null;
-  }
 }
 
 /** The number of a zone's robots in each phase, in the order of the charging cycle. */

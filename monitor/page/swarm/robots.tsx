@@ -5,21 +5,26 @@
  * number of robots that are not shown.
  */
 
-import { type ReadonlySignal, useSignal } from '@preact/signals';
+import { useState } from 'preact/hooks';
 import { plural } from '../../view/format.ts';
 import type { RobotView } from '../../view/view.ts';
-import type { Access } from '../access.ts';
+import { access } from '../access.ts';
 import { Lazy } from '../lazy.tsx';
 import { lookup } from '../lookup.ts';
 import { MemberLink } from '../member-name.tsx';
-import type { Store } from '../store.ts';
-import { useView } from '../use-view.ts';
+import { useView, useViewEachSecond } from '../store.ts';
 import { Age, Expected } from './ages.tsx';
 import { Battery } from './battery.tsx';
 import { MemberMarks } from './member-marks.tsx';
 import { Pager } from './pager.tsx';
 import { Phase } from './phase.tsx';
-import { orderRobots, pageOf, type RobotColumn, type Sorting } from './robot-order.ts';
+import {
+  orderRobots,
+  pageOf,
+  type RobotColumn,
+  type RobotFilter,
+  type Sorting,
+} from './robot-order.ts';
 import { softwareText } from './software.tsx';
 import { WaitReason } from './wait-reason.tsx';
 import './robots.css';
@@ -47,47 +52,29 @@ const COLUMNS: readonly Column[] = [
   { by: 'software', title: 'Roost version', numeric: true, secondary: true },
 ];
 
-interface Props {
-  readonly store: Store;
-  readonly access: Access;
-  readonly zone: string | null;
-  readonly text: string;
-  readonly phase: string | null;
-}
-
-export function Robots({ store, access, zone, text, phase }: Props) {
-  const sorting = useSignal<Sorting>({ by: 'id', descending: false });
-  const turned = useSignal(0);
-  const ids = useOrder(store, { zone, text, phase }, sorting);
-  const page = pageOf(ids, turned.value, PER_PAGE);
+export function Robots({ filter }: { readonly filter: RobotFilter }) {
+  const { zone, text, phase } = filter;
+  const [sorting, setSorting] = useState<Sorting>({ by: 'id', descending: false });
+  const [turned, turn] = useState(0);
+  const latest = useViewEachSecond();
+  const ids = latest ? orderRobots(latest, filter, sorting) : [];
+  const page = pageOf(ids, turned, PER_PAGE);
   const isCut = zone !== null || phase !== null || text.trim() !== '';
-  const all = useView(store, (view) => Object.keys(view?.robots ?? {}).length);
-  const manyZones = useView(store, (view) => Object.keys(view?.zones ?? {}).length > 1);
+  const all = useView((view) => Object.keys(view?.robots ?? {}).length);
+  const manyZones = useView((view) => Object.keys(view?.zones ?? {}).length > 1);
   const columns = COLUMNS.filter(({ by }) => by !== 'zone' || (manyZones && zone === null));
   const sort = (by: RobotColumn) => {
-    const { by: before, descending } = sorting.value;
-    sorting.value = { by, descending: before === by ? !descending : false };
-    turned.value = 0;
+    setSorting({ by, descending: sorting.by === by && !sorting.descending });
+    turn(0);
   };
-  const pager = (at: 'top' | 'bottom') => (
-    <Pager
-      what="robots"
-      at={at}
-      page={page}
-      turn={(next) => {
-        turned.value = next;
-      }}
-    />
-  );
+  const pager = (at: 'top' | 'bottom') => <Pager what="robots" at={at} page={page} turn={turn} />;
   return (
     <section aria-labelledby="robots-title">
       <div class="section-head">
         <h2 id="robots-title">Robots</h2>
         {pager('top')}
       </div>
-      {access.hasToken.value && (
-        <Lazy what="commands" load={loadCommands} props={{ ids, store, access }} />
-      )}
+      {access.hasToken.value && <Lazy what="commands" load={loadCommands} props={{ ids }} />}
       <div class="scroll">
         <table class="robots">
           <caption class={isCut ? '' : 'visually-hidden'}>
@@ -97,13 +84,13 @@ export function Robots({ store, access, zone, text, phase }: Props) {
           <thead>
             <tr>
               {columns.map((column) => (
-                <Head key={column.by} column={column} sorting={sorting.value} sort={sort} />
+                <Head key={column.by} column={column} sorting={sorting} sort={sort} />
               ))}
             </tr>
           </thead>
           <tbody>
             {page.items.map((id) => (
-              <RobotRow key={id} id={id} store={store} zone={columns.length === COLUMNS.length} />
+              <RobotRow key={id} id={id} zone={columns.length === COLUMNS.length} />
             ))}
           </tbody>
         </table>
@@ -111,18 +98,6 @@ export function Robots({ store, access, zone, text, phase }: Props) {
       {pager('bottom')}
     </section>
   );
-}
-
-/** The sorted ids, recomputed when a control changes and once a second (robot-order.ts). */
-function useOrder(
-  store: Store,
-  filter: { readonly zone: string | null; readonly text: string; readonly phase: string | null },
-  sorting: ReadonlySignal<Sorting>,
-): readonly string[] {
-  // Reading the signal re-renders this once a second.
-  void store.nowMs.value;
-  const view = store.view.peek();
-  return view !== null ? orderRobots(view, filter, sorting.value) : [];
 }
 
 interface HeadProps {
@@ -150,78 +125,56 @@ function classOf({ numeric, secondary }: Column): string {
   return `${numeric ? 'numeric' : ''} ${secondary ? 'secondary' : ''}`.trim();
 }
 
-interface RowProps {
-  readonly id: string;
-  readonly store: Store;
-  readonly zone: boolean;
-}
-
-function RobotRow({ id, store, zone }: RowProps) {
-  const robot = useView(store, (view) => lookup(view?.robots, id), [id]);
+function RobotRow({ id, zone }: { readonly id: string; readonly zone: boolean }) {
+  const robot = useView((view) => lookup(view?.robots, id), [id]);
   if (robot === null) return null;
   const wait = robot.online === false ? null : robot.wait;
   const silent = robot.online === false || robot.stale;
   return (
     <tr data-silent={silent ? 'yes' : 'no'}>
       <th scope="row">
-        <MemberLink store={store} id={id} /> <MemberMarks member={robot} store={store} />
+        <MemberLink id={id} /> <MemberMarks member={robot} />
       </th>
       {zone && <td class="secondary">{robot.zone ?? <span class="unknown">unknown</span>}</td>}
       <td>
-        <RobotStatus robot={robot} store={store} />
+        <RobotStatus robot={robot} />
       </td>
       <td>
         <Battery percent={robot.battery} />
       </td>
       <td>
-        <QueuePosition store={store} robot={robot} />
-        <WaitReason store={store} waiting={robot.waiting} />
+        <QueuePosition robot={robot} />
+        <WaitReason waiting={robot.waiting} />
       </td>
-      <td class="numeric secondary">
-        {wait !== null && <Age store={store} sinceMs={wait.sinceMs} />}
-      </td>
-      <td class="numeric secondary">
-        {wait !== null && <Expected store={store} inMs={wait.expectedMs} />}
-      </td>
+      <td class="numeric secondary">{wait !== null && <Age sinceMs={wait.sinceMs} />}</td>
+      <td class="numeric secondary">{wait !== null && <Expected inMs={wait.expectedMs} />}</td>
       <td class="numeric secondary muted">{softwareText(robot)}</td>
     </tr>
   );
 }
 
 /** `Charging at p1`. A docking robot is not on its pad yet, so the word is "at". */
-export function RobotStatus({
-  robot,
-  store,
-}: {
-  readonly robot: RobotView;
-  readonly store: Store;
-}) {
+export function RobotStatus({ robot }: { readonly robot: RobotView }) {
   return (
     <>
-      <Phase robot={robot} store={store} />
+      <Phase robot={robot} />
       {robot.pad !== null && (
         <>
           {' '}
-          at <MemberLink store={store} id={robot.pad} />
+          at <MemberLink id={robot.pad} />
         </>
       )}
     </>
   );
 }
 
-export function QueuePosition({
-  robot,
-  store,
-}: {
-  readonly robot: RobotView;
-  readonly store: Store;
-}) {
+export function QueuePosition({ robot }: { readonly robot: RobotView }) {
   if (robot.wait === null || robot.online === false) return null;
   const { place: position, pad } = robot.wait;
   return (
     <>
       {position === null ? 'Request' : <span class="number">{ordinal(position)}</span>} for{' '}
-      <MemberLink store={store} id={pad} />
+      <MemberLink id={pad} />
     </>
   );
 }

@@ -1,6 +1,7 @@
 /** Polls a history query over a range that ends now. */
+
 import { useComputed } from '@preact/signals';
-import type { Store } from '../store.ts';
+import { store } from '../store.ts';
 import { type HistoryQuery, useHistoryQuery } from '../timeline/use-history-query.ts';
 
 const POLL_MS = 10_000;
@@ -11,7 +12,6 @@ export const DAY_MS = 86_400_000;
  * @param earliestMs shortens the range, which gives a series a finer resolution
  */
 export function useRecent<T>(
-  store: Store,
   query: string | null,
   lengthMs: number,
   earliestMs = 0,
@@ -19,5 +19,5 @@ export function useRecent<T>(
   const toMs = useComputed(() => Math.ceil(store.nowMs.value / POLL_MS) * POLL_MS).value;
   const fromMs = Math.min(toMs, Math.max(toMs - lengthMs, earliestMs));
   const range = `${query?.includes('?') ? '&' : '?'}from=${fromMs}&to=${toMs}`;
-  return useHistoryQuery<T>(store, query === null ? null : `api/history/${query}${range}`);
+  return useHistoryQuery<T>(query === null ? null : `api/history/${query}${range}`);
 }

@@ -3,28 +3,19 @@
 import { explainWait } from '../../view/blockers.ts';
 import type { SwarmView, WaitingView } from '../../view/view.ts';
 import { useNamed } from '../member-name.tsx';
-import type { Store } from '../store.ts';
-import { useView } from '../use-view.ts';
-
-interface Props {
-  readonly store: Store;
-  readonly waiting: WaitingView | null;
-}
+import { store, useView } from '../store.ts';
 
 /** The reason and its hint, with names in place of IDs. */
-export function useWaitText(store: Store, waiting: WaitingView | null) {
+export function useWaitText(waiting: WaitingView | null) {
   const explain = (view: SwarmView | null) => waiting && explainWait(view, waiting);
-  const label = useNamed(
-    store,
-    useView(store, (view) => explain(view)?.label ?? '', [waiting]),
-  );
+  const label = useNamed(useView((view) => explain(view)?.label ?? '', [waiting]));
   const text = explain(store.view.peek());
-  const hint = useNamed(store, text?.hint ?? '');
+  const hint = useNamed(text?.hint ?? '');
   return text && { ...text, label, hint: hint || null };
 }
 
-export function WaitReason({ store, waiting }: Props) {
-  const text = useWaitText(store, waiting?.reason === 'queue' ? null : waiting);
+export function WaitReason({ waiting }: { readonly waiting: WaitingView | null }) {
+  const text = useWaitText(waiting?.reason === 'queue' ? null : waiting);
   if (text === null) return null;
   const { label, hint } = text;
   return (

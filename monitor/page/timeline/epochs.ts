@@ -27,20 +27,14 @@ interface EpochEvidence {
   readonly startedAtMs: number;
 }
 
-interface Begin {
-  readonly fromMs: number;
-  readonly leader: string | null;
-}
+type Begin = Pick<EpochSpan, 'fromMs' | 'leader'>;
 
 export function epochsOf({ marks, stays, now, startedAtMs }: EpochEvidence): EpochSpan[] {
   const begun = new Map<number, Begin>();
   const note = (epoch: number, fromMs: number, leader: string | null) => {
     const known = begun.get(epoch);
-    if (known === undefined) begun.set(epoch, { fromMs, leader });
-    else {
-      const earliestMs = Math.min(known.fromMs, fromMs);
-      begun.set(epoch, { fromMs: earliestMs, leader: known.leader ?? leader });
-    }
+    const earliestMs = Math.min(known?.fromMs ?? fromMs, fromMs);
+    begun.set(epoch, { fromMs: earliestMs, leader: known?.leader ?? leader });
   };
   for (const { what, epoch, atMs, from, pad } of marks) {
     // A pad's controller issues tokens too, but never leads.

@@ -19,12 +19,12 @@ export function withEvents(
 ): TimelineAnswer {
   const stays = [...answer.stays];
   /** Indices into `stays`, by robot. */
-  const ofRobot = new Map<string, number[]>();
-  for (const [index, { robot }] of stays.entries()) indicesOf(ofRobot, robot).push(index);
+  const ofRobot = Map.groupBy(stays.keys(), (index) => stays[index]!.robot);
   const marks = [...answer.marks];
   const known = new Set(marks.map(keyOf));
   for (const event of events) {
-    const indices = indicesOf(ofRobot, event.from);
+    const indices = ofRobot.get(event.from) ?? [];
+    ofRobot.set(event.from, indices);
     if (event.event === 'enter') openStay(stays, indices, event);
     else if (event.event === 'exit' || event.event === 'stop') closeStays(stays, indices, event);
     const mark = markOf(event);
@@ -33,12 +33,6 @@ export function withEvents(
     marks.push(mark);
   }
   return { ...answer, stays, marks };
-}
-
-function indicesOf(ofRobot: Map<string, number[]>, robot: string): number[] {
-  const indices = ofRobot.get(robot) ?? [];
-  ofRobot.set(robot, indices);
-  return indices;
 }
 
 function openStay(stays: HistoryStay[], indices: number[], event: HistoryEvent): void {

@@ -15,7 +15,7 @@ import { lengthOf, middleOf, type Span } from '../../viewer/span.ts';
 import { localOffsetMs } from '../../viewer/times.ts';
 import { Viewer } from '../../viewer/viewer.tsx';
 import { routeOf } from '../route.ts';
-import type { Store, ViewProps } from '../store.ts';
+import { store, useView } from '../store.ts';
 import { hashOf, parsePosition, positionFor, type TimelinePosition } from './address.ts';
 import { HistoryBegins, Pending } from './history-notices.tsx';
 import { type LaneFilter, selectLanes } from './lane-selection.ts';
@@ -35,7 +35,7 @@ const CLOSE_MS = 60_000;
 /** Events and frames are deleted long before the charges and alarms of the same time. */
 type Detail = AroundAnswer & { readonly detailSinceMs?: number | null };
 
-export function TimelineView({ store }: ViewProps) {
+export function TimelineView() {
   const [position, setPosition] = usePosition();
   const lengthMs = position.lastMs ?? PRESETS[0]!.lengthMs;
   const [choice, setChoice] = useState<LaneFilter>({ zone: null, page: 0 });
@@ -46,7 +46,7 @@ export function TimelineView({ store }: ViewProps) {
   // The view changes ten times a second. Peek at it, and re-render only as time advances and when
   // the first view arrives.
   const swarm = store.view.peek();
-  const known = useComputed(() => store.view.value !== null).value;
+  const known = useView((view) => view !== null);
   const following = position.span === null;
   const span = useMemo(
     () => position.span ?? endingAt(nowMs + lengthMs / 40, lengthMs),
@@ -54,11 +54,11 @@ export function TimelineView({ store }: ViewProps) {
   );
   const view = position.close ?? span;
   const { zone } = choice;
-  const asked = useHistoryQuery<TimelineAnswer>(store, timelinePath(span, following, zone));
+  const asked = useHistoryQuery<TimelineAnswer>(timelinePath(span, following, zone));
   const isClose = lengthOf(view) <= CLOSE_MS;
-  const askedClose = useHistoryQuery<Detail>(store, isClose ? aroundPath(view, zone) : null);
+  const askedClose = useHistoryQuery<Detail>(isClose ? aroundPath(view, zone) : null);
   const close = isClose ? askedClose.answer : null;
-  const live = useLiveEvents(store);
+  const live = useLiveEvents();
   // Open intervals extend to now while following, and otherwise to the time of the response.
   const answeredAtMs = useMemo(() => store.nowMs.peek(), [asked.answer]);
   const endMs = following ? nowMs : answeredAtMs;
@@ -106,7 +106,7 @@ export function TimelineView({ store }: ViewProps) {
       />
       <p class="tl-range">
         {!isClose && 'Zoom in to a minute or less to see individual messages.'}
-        <HistoryBegins store={store} span={span} />
+        <HistoryBegins span={span} />
         <State asked={asked} />
         {isClose && <State asked={askedClose} />}
         {close?.detailSinceMs != null && close.detailSinceMs > view.toMs && (
@@ -128,18 +128,15 @@ export function TimelineView({ store }: ViewProps) {
 /** Says if the data is still loading, failed to load, is truncated or is empty. */
 function State({ asked }: { readonly asked: HistoryQuery<TimelineAnswer | AroundAnswer> }) {
   const { answer, problem, loading } = asked;
-  if (problem !== null || answer === null) return <Pending asked={asked} older />;
-  const isEmpty = 'stays' in answer && [answer.stays, answer.marks, answer.alarms].every(isNone);
+  if (problem !== null || answer === null) return <Pending asked={asked} />;
+  const isEmpty =
+    'stays' in answer && answer.stays.length + answer.marks.length + answer.alarms.length === 0;
   return (
     <span class="tl-note" role="status">
       {answer.truncated && 'Some records are not shown. Select a shorter range.'}
       {isEmpty && !loading && 'Nothing was recorded in this range.'}
     </span>
   );
-}
-
-function isNone(list: readonly unknown[]): boolean {
-  return list.length === 0;
 }
 
 /** While following, the range is rounded so that the query changes only every few seconds. */
@@ -201,7 +198,7 @@ const KEEP_LIVE_EVENTS_MS = 90_000;
  * New events do not trigger a render: a busy swarm has hundreds a second, and the timeline
  * re-renders every second anyway.
  */
-function useLiveEvents(store: Store): { readonly current: readonly HistoryEvent[] } {
+function useLiveEvents(): { readonly current: readonly HistoryEvent[] } {
   const events = useRef<readonly HistoryEvent[]>([]);
   useEffect(
     () =>
@@ -210,7 +207,7 @@ function useLiveEvents(store: Store): { readonly current: readonly HistoryEvent[
         const kept = [...events.current, ...came].filter(({ atMs }) => atMs >= oldestMs);
         events.current = kept.slice(-MAX_LIVE_EVENTS);
       }),
-    [store],
+    [],
   );
   return events;
 }

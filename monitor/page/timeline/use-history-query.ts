@@ -7,7 +7,7 @@
 
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { errorMessage } from '../../view/format.ts';
-import type { Store } from '../store.ts';
+import { store } from '../store.ts';
 
 export interface HistoryQuery<T> {
   readonly answer: T | null;
@@ -21,7 +21,7 @@ export interface HistoryQuery<T> {
 const DEBOUNCE_MS = 120;
 
 /** @param path null fetches nothing */
-export function useHistoryQuery<T>(store: Store, path: string | null): HistoryQuery<T> {
+export function useHistoryQuery<T>(path: string | null): HistoryQuery<T> {
   const [state, setState] = useState<Omit<HistoryQuery<T>, 'again'>>({
     answer: null,
     problem: null,
@@ -52,6 +52,6 @@ export function useHistoryQuery<T>(store: Store, path: string | null): HistoryQu
       dropped = true;
       window.clearTimeout(timer);
     };
-  }, [store, path, round, store.reconnects.value]);
+  }, [path, round, store.reconnects.value]);
   return { ...state, again: () => setRound((before) => before + 1) };
 }

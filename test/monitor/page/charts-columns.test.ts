@@ -131,13 +131,12 @@ describe('the battery chart selects', () => {
     expect(batteriesOf(['r10', 'r2'], [])).toEqual({
       members: ['r2', 'r10'],
       spread: false,
-      robots: 2,
     });
     const spread = batteriesOf(many, []);
     expect(spread.spread).toBe(true);
     expect(new Set(spread.members).size).toBe(100);
     expect(spread.members.slice(0, 2)).toEqual(['r1', 'r21']);
-    expect(batteriesOf(many, ['r7'])).toEqual({ members: ['r7'], spread: false, robots: 2000 });
+    expect(batteriesOf(many, ['r7'])).toEqual({ members: ['r7'], spread: false });
   });
 
   test('the robots with the lowest current levels', () => {
