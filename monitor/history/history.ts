@@ -4,7 +4,7 @@
  */
 
 import { errorMessage } from '../../src/common/format.ts';
-import { WINDOW_MS } from '../view/fold/window.ts';
+import { WINDOW_MS } from '../view/fold/figures.ts';
 import type { Changes, Recollection, RecordedFold, StayRecord } from '../view/records.ts';
 import type { AlarmView, FiguresView } from '../view/view.ts';
 import type { HistoryCommand, HistoryEvent, HistoryFrame, HistoryMark } from '../view/wire.ts';
@@ -12,14 +12,7 @@ import { AlarmRecorder } from './alarms.ts';
 import { HistoryClock } from './clock.ts';
 import { MaintenanceRecorder } from './maintenance.ts';
 import { MemberRecorder } from './members.ts';
-import {
-  damageOf,
-  isDiskFull,
-  type OpenedFile,
-  openFallback,
-  openFile,
-  RESERVED_BYTES,
-} from './open.ts';
+import { damageOf, isDiskFull, type OpenedFile, openFallback, openFile, RESERVED_BYTES } from './open.ts';
 import { Queries } from './queries.ts';
 import { RowQueue, Statements } from './rows.ts';
 import { SampleRecorder } from './samples.ts';

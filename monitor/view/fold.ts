@@ -10,19 +10,10 @@ import type { Fix } from '../../src/protocol/fix.ts';
 import { AlarmBoard } from './fold/alarm-board.ts';
 import type { AlarmContext, AlarmOptions, ExpiringCertificate } from './fold/alarm-context.ts';
 import { caveatOf, type PlannedCommand } from './fold/caveats.ts';
-import { conditionsOf } from './fold/conditions.ts';
-import type { MemberFacts } from './fold/facts.ts';
+import { conditionsOf, HostileInput } from './fold/conditions.ts';
 import { Figures } from './fold/figures.ts';
-import { HostileInput } from './fold/hostile-input.ts';
 import { settleMembership } from './fold/membership.ts';
-import {
-  checkRetainedAge,
-  forgetPresence,
-  isAwaited,
-  noteSignOfLife,
-  takeAcknowledgment,
-  updatePresence,
-} from './fold/presence.ts';
+import { checkRetainedAge, forgetPresence, isAwaited, noteSignOfLife, takeAcknowledgment, updatePresence } from './fold/presence.ts';
 import { forgetQueued } from './fold/queues.ts';
 import { Registry, type RegistryOptions } from './fold/registry.ts';
 import { settle } from './fold/settle.ts';
@@ -35,7 +26,7 @@ import { settleWaiting } from './fold/waiting.ts';
 import { checkWaitForGap, forgetRequests, waitStartsMs } from './fold/waits.ts';
 import type { Changes, FoldRecords, Recollection } from './records.ts';
 import type { Measurement, Telemetry } from './telemetry.ts';
-import type { AlarmView, BrokerView, FiguresView, MonitorView, SwarmView } from './view.ts';
+import type { AlarmView, BrokerView, FiguresView, MonitorView, PadView, RobotView, SwarmView, ZoneView } from './view.ts';
 import type { HistoryFrame } from './wire.ts';
 
 export interface FoldOptions extends AlarmOptions, RegistryOptions {
@@ -73,17 +64,11 @@ export class SwarmFold {
   private shownFigures: FiguresView;
   private alarms: readonly AlarmView[] = [];
   private listed: Pick<SwarmView, 'alarms' | 'omittedAlarms'> = { alarms: [] };
-  private readonly robotViews = new Map<string, SwarmView['robots'][string]>();
-  private readonly padViews = new Map<string, SwarmView['pads'][string]>();
-  private readonly zoneViews = new Map<string, SwarmView['zones'][string]>();
+  private readonly robots = new Views<RobotView>();
+  private readonly pads = new Views<PadView>();
+  private readonly zones = new Views<ZoneView>();
   /** Changed parts of the view that are sent whole. */
   private readonly changed = new Set<'broker' | 'alarms' | 'figures' | 'hub'>();
-  /** Ids of records that were rebuilt but not yet returned by `changes`. */
-  private readonly unpublished = {
-    robots: new Set<string>(),
-    pads: new Set<string>(),
-    zones: new Set<string>(),
-  };
 
   constructor(options: FoldOptions) {
     const { startedAtMs, version, monitorOutageEffect: outageEffect } = options;
@@ -116,41 +101,42 @@ export class SwarmFold {
   }
 
   private takeFromMember(telemetry: MemberMessage): Measurement | null {
-    const { registry, figures } = this;
+    const { registry, figures, nowMs: atMs } = this;
     const member =
       telemetry.kind === 'robots' ? registry.robot(telemetry.id) : registry.pad(telemetry.id);
     if (!member) return null;
     if (member.kind === 'pads') noteController(member);
     if (isSignOfLife(telemetry)) {
-      noteSignOfLife(registry, member, this.nowMs);
+      noteSignOfLife(registry, member, atMs);
       // The availability may be an earlier last will, or a retained message that never came.
       if (member.online !== true && telemetry.what !== 'availability')
         takeAvailability(
           registry,
           member,
           { online: true, retained: member.online === null },
-          this.nowMs,
+          atMs,
         );
     } else if (telemetry.what === 'state')
       checkRetainedAge(member, telemetry.state, this.context());
     let measurement: Measurement | null = null;
     switch (telemetry.what) {
       case 'availability':
-        takeAvailability(registry, member, telemetry, this.nowMs);
+        takeAvailability(registry, member, telemetry, atMs);
         break;
       case 'state': {
-        const growth = takeState(registry, member, telemetry, this.nowMs);
-        if (growth) figures.noteIncrease(growth, this.nowMs);
+        const { state, retained } = telemetry;
+        const growth = takeState({ registry, member, state, retained, atMs });
+        if (growth) figures.noteIncrease(growth, atMs);
         break;
       }
       case 'event':
         if (member.kind === 'robots')
-          checkWaitForGap(member, telemetry.event, this.nowMs, this.broker.sinceMs);
-        measurement = takeEvent(registry, member, telemetry.event, this.nowMs);
-        if (measurement) figures.noteMeasurement(measurement, this.nowMs);
+          checkWaitForGap(member, telemetry.event, atMs, this.broker.sinceMs);
+        measurement = takeEvent({ registry, member, event: telemetry.event, atMs });
+        if (measurement) figures.noteMeasurement(measurement, atMs);
         break;
     }
-    if (member.kind === 'robots') settleWaiting(registry, member, this.nowMs);
+    if (member.kind === 'robots') settleWaiting(registry, member, atMs);
     return measurement;
   }
 
@@ -215,9 +201,9 @@ export class SwarmFold {
       swarm: this.options.swarm,
       atMs: this.nowMs,
       broker: this.broker,
-      zones: Object.fromEntries(this.zoneViews),
-      robots: Object.fromEntries(this.robotViews),
-      pads: Object.fromEntries(this.padViews),
+      zones: Object.fromEntries(this.zones.byId),
+      robots: Object.fromEntries(this.robots.byId),
+      pads: Object.fromEntries(this.pads.byId),
       ...this.listed,
       figures: this.shownFigures,
       hub: this.monitor,
@@ -246,17 +232,16 @@ export class SwarmFold {
   /** What has changed since the last call, or null for nothing. */
   changes(): Changes | null {
     this.refresh();
-    const { unpublished, changed } = this;
+    const { zones, robots, pads, changed } = this;
     const changes: { -readonly [Key in keyof Changes]: Changes[Key] } = { atMs: this.nowMs };
-    if (unpublished.zones.size > 0) changes.zones = picked(unpublished.zones, this.zoneViews);
-    if (unpublished.robots.size > 0) changes.robots = picked(unpublished.robots, this.robotViews);
-    if (unpublished.pads.size > 0) changes.pads = picked(unpublished.pads, this.padViews);
+    if (zones.hasChanged) changes.zones = zones.publish();
+    if (robots.hasChanged) changes.robots = robots.publish();
+    if (pads.hasChanged) changes.pads = pads.publish();
     if (changed.has('broker')) changes.broker = this.broker;
     if (changed.has('alarms')) Object.assign(changes, this.listed);
     if (changed.has('figures')) changes.figures = this.shownFigures;
     if (changed.has('hub')) changes.hub = this.monitor;
-    for (const set of [unpublished.zones, unpublished.robots, unpublished.pads, changed])
-      set.clear();
+    changed.clear();
     return Object.keys(changes).length > 1 ? changes : null;
   }
 
@@ -266,7 +251,7 @@ export class SwarmFold {
   }
 
   private takeCleared({ kind, id }: Telemetry & { what: 'cleared' }): void {
-    const member = this.registry.find(kind, id);
+    const member = this.registry[kind].get(id);
     if (!member) return;
     if (member.expected) forgetPresence(this.registry, member);
     else {
@@ -317,7 +302,7 @@ export class SwarmFold {
     if (!names.settle(robots.values(), pads.values())) return;
     for (const member of [...robots.values(), ...pads.values()]) {
       const { id, alarms } = member;
-      const shown = (this.robotViews.get(id) ?? this.padViews.get(id))?.name ?? id;
+      const shown = (this.robots.byId.get(id) ?? this.pads.byId.get(id))?.name ?? id;
       if (alarms.length > 0 || shown !== names.of(id)) this.registry.touch(member);
     }
     if (this.alarms.length > 0) this.listAlarms();
@@ -351,25 +336,12 @@ export class SwarmFold {
   }
 
   private refresh(): void {
-    const { registry, unpublished } = this;
-    settle(registry, this.nowMs);
+    const { robots, pads, zones, names, touched } = this.registry;
+    settle(this.registry, this.nowMs);
     this.settleNames();
-    const { robots, pads, zones } = registry.touched;
-    renew(
-      robots,
-      unpublished.robots,
-      this.robotViews,
-      (id) => unlessGone(registry.robots.get(id)),
-      (robot) => toRobotView(robot, registry.names.of),
-    );
-    renew(
-      pads,
-      unpublished.pads,
-      this.padViews,
-      (id) => unlessGone(registry.pads.get(id)),
-      (pad) => toPadView(pad, registry.names.of),
-    );
-    renew(zones, unpublished.zones, this.zoneViews, (id) => registry.zones.get(id), toZoneView);
+    this.robots.renew(touched.robots, robots, (one) => !one.isGone && toRobotView(one, names.of));
+    this.pads.renew(touched.pads, pads, (one) => !one.isGone && toPadView(one, names.of));
+    this.zones.renew(touched.zones, zones, toZoneView);
   }
 }
 
@@ -389,27 +361,32 @@ function isSignOfLife(telemetry: MemberMessage): boolean {
   return !telemetry.retained && (telemetry.what === 'state' || telemetry.online);
 }
 
-function unlessGone<Facts extends MemberFacts>(member: Facts | undefined): Facts | undefined {
-  return member?.isGone ? undefined : member;
-}
+/** The views of one kind of record. */
+class Views<View> {
+  readonly byId = new Map<string, View>();
+  /** Ids of records that were rebuilt but not yet returned by `publish`. */
+  private readonly unpublished = new Set<string>();
 
-function renew<Facts, View>(
-  touched: Set<string>,
-  unpublished: Set<string>,
-  views: Map<string, View>,
-  find: (id: string) => Facts | undefined,
-  show: (facts: Facts) => View,
-): void {
-  for (const id of touched) {
-    const facts = find(id);
-    // The record was removed before it was ever published.
-    if (!facts && !views.delete(id) && !unpublished.has(id)) continue;
-    if (facts) views.set(id, show(facts));
-    unpublished.add(id);
+  get hasChanged(): boolean {
+    return this.unpublished.size > 0;
   }
-  touched.clear();
-}
 
-function picked<View>(ids: ReadonlySet<string>, views: ReadonlyMap<string, View>) {
-  return Object.fromEntries([...ids].map((id) => [id, views.get(id) ?? null]));
+  renew<Facts>(touched: Set<string>, all: Map<string, Facts>, show: (one: Facts) => View | false) {
+    const { byId, unpublished } = this;
+    for (const id of touched) {
+      const facts = all.get(id);
+      const view = facts && show(facts);
+      if (view) byId.set(id, view);
+      // The record was removed before it was ever published.
+      else if (!byId.delete(id)) continue;
+      unpublished.add(id);
+    }
+    touched.clear();
+  }
+
+  publish(): Record<string, View | null> {
+    const changed = [...this.unpublished].map((id) => [id, this.byId.get(id) ?? null] as const);
+    this.unpublished.clear();
+    return Object.fromEntries(changed);
+  }
 }

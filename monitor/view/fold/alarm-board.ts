@@ -13,19 +13,25 @@ import { CATCH_UP_MS } from '../records.ts';
 import type { AlarmView, BrokerView, SwarmView } from '../view.ts';
 import type { Condition } from './condition.ts';
 
-interface TrackedCondition {
+class TrackedCondition {
   condition: Condition;
   readonly firstSeenMs: number;
   lastSeenMs: number;
   /** Whether the last update had the condition. */
-  isCurrent: boolean;
+  isCurrent = true;
   /** Null until the alarm is raised. */
-  sinceMs: number | null;
-  isStartMissed: boolean;
+  sinceMs: number | null = null;
+  isStartMissed = false;
   /** Its start comes from the history, which is not affected by a step of this run's clock. */
-  isRecalled: boolean;
-  root: TrackedCondition | null;
-  shown: AlarmView | null;
+  isRecalled = false;
+  root: TrackedCondition | null = null;
+  shown: AlarmView | null = null;
+
+  constructor(condition: Condition, nowMs: number) {
+    this.condition = condition;
+    this.firstSeenMs = nowMs;
+    this.lastSeenMs = nowMs;
+  }
 }
 
 interface AwaitedAlarm {
@@ -131,17 +137,7 @@ export class AlarmBoard {
     if (needsAlarm && known?.sinceMs == null) return;
     if (known) Object.assign(known, { condition, lastSeenMs: nowMs, isCurrent: true });
     else if (this.entries.size < MAX_KEPT)
-      this.entries.set(id, {
-        condition,
-        firstSeenMs: nowMs,
-        lastSeenMs: nowMs,
-        isCurrent: true,
-        sinceMs: null,
-        isStartMissed: false,
-        isRecalled: false,
-        root: null,
-        shown: null,
-      });
+      this.entries.set(id, new TrackedCondition(condition, nowMs));
   }
 
   private awaitedOf(condition: Condition): AwaitedAlarm | undefined {

@@ -13,7 +13,7 @@ import type { SwarmView } from '../view.ts';
 import type { CommandRequest } from '../wire.ts';
 import type { AlarmContext } from './alarm-context.ts';
 import { conditionsOf } from './conditions.ts';
-import { isDown, type PadFacts, type RobotFacts } from './facts.ts';
+import type { PadFacts, RobotFacts } from './facts.ts';
 import { alarmOf } from './take-alarms.ts';
 import { isBeingServed } from './wait-conditions.ts';
 import { type Obstacle, ZoneAnalysis } from './zone-analysis.ts';
@@ -109,7 +109,7 @@ function padCaveat({ verb, moved }: PlannedCommand, pad: PadFacts, zone: ZoneAna
     return advise`${id} cannot serve robots yet: ${obstacle.text}. ${fixFor(obstacle, zone)}`;
   }
   const robot = zone.context.registry.robots.get(occupant?.robot ?? pad.lost[0] ?? '');
-  if (!robot || !isDown(robot) || moved !== undefined) return null;
+  if (!robot?.isDown || moved !== undefined) return null;
   if (verb === 'hold') return `${robot.id} is offline, so it may stay on ${id}.`;
   if (verb !== 'release') return null;
   return advise`${robot.id} is offline, so ${id} stays closed. Once you have moved ${robot.id} out of the way, run ${roost('release', id, robot.id)}.`;

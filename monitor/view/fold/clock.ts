@@ -32,6 +32,7 @@ const USUAL_DRIFT = 1e-3;
 export class ClockEstimator {
   /** The time and size of the last step of the monotonic clock; null if none was seen. */
   jump: { readonly atMs: number; readonly byMs: number } | null = null;
+  view: ClockView | null = null;
   /** The smallest difference of each span, oldest first. The last span is still open. */
   private points: Point[] = [];
   private spanStartMs: number | null = null;
@@ -42,7 +43,6 @@ export class ClockEstimator {
   private formerOffsetMs: number | null = null;
   private offsetMs: number | null = null;
   private drift: Drift | null = null;
-  private shown: ClockView | null = null;
 
   /** Takes a live message's timestamps. Returns whether `view` has changed. */
   take(atMs: number, t: number | undefined, mono: number | undefined): boolean {
@@ -53,10 +53,6 @@ export class ClockEstimator {
       this.offsetMs = Math.max(this.offsetMs ?? aheadMs, aheadMs);
     }
     return this.show();
-  }
-
-  get view(): ClockView | null {
-    return this.shown;
   }
 
   /** A lower bound on the drift, allowing for network delays. 0 while it is unknown. */
@@ -110,8 +106,8 @@ export class ClockEstimator {
     if (aheadMs === -Infinity) return false;
     const offsetMs = whole(aheadMs);
     const driftPpm = this.drift === null ? null : whole(this.drift.ppm);
-    if (this.shown?.offsetMs === offsetMs && this.shown.driftPpm === driftPpm) return false;
-    this.shown = { offsetMs, driftPpm };
+    if (this.view?.offsetMs === offsetMs && this.view.driftPpm === driftPpm) return false;
+    this.view = { offsetMs, driftPpm };
     return true;
   }
 }

@@ -4,27 +4,19 @@
  * member.
  */
 
+import { DROP_REASONS } from '../telemetry.ts';
 import { advise, FLASH_ALL } from '../../../src/protocol/fix.ts';
 import type { AlarmCode } from '../../../src/protocol/index.ts';
 import type { MonitorCode } from '../alarm-records.ts';
 import type { AlarmContext, ExpiringCertificate } from './alarm-context.ts';
 import { bridgeDown } from './bridge-conditions.ts';
 import { type Condition, condition } from './condition.ts';
-import { isUnconfirmed, isUp, type PadFacts, type RobotFacts } from './facts.ts';
+import type { Member, PadFacts, RobotFacts } from './facts.ts';
 import { leftBehind } from './left-behind.ts';
 import { isInMaintenance, UPDATE_REASON } from './maintenance-steps.ts';
 import { clockDrift, ownAlarms } from './member-conditions.ts';
 import { offlineCondition, outageCondition } from './offline-conditions.ts';
-import {
-  longStay,
-  mixedUpPads,
-  noCharge,
-  outOfService,
-  overlap,
-  stalledQueue,
-  updateMixUps,
-  updateStall,
-} from './pad-conditions.ts';
+import { longStay, mixedUpPads, noCharge, outOfService, overlap, stalledQueue, updateMixUps, updateStall } from './pad-conditions.ts';
 import { unansweredRobot, unansweringPad, updatePassedOver } from './radio-conditions.ts';
 import { alarmOf, NEW_CARD_CODES } from './take-alarms.ts';
 import { unheardRobots } from './unheard-robots.ts';
@@ -32,7 +24,7 @@ import { criticalBattery, refusedWait } from './wait-conditions.ts';
 import { ZoneAnalysis } from './zone-analysis.ts';
 import { blameFork, overload, zoneConditions } from './zone-conditions.ts';
 
-type Check<Member> = (member: Member, zone: ZoneAnalysis) => Condition | null;
+type Check<One> = (member: One, zone: ZoneAnalysis) => Condition | null;
 
 /** These update the facts that depend on the analysis of a zone. */
 const PAD_UPDATES = [updateStall, updatePassedOver, updateMixUps];
@@ -61,36 +53,28 @@ export function conditionsOf(context: AlarmContext): Condition[] {
   // While the broker is down, the members' states are unknown.
   if (!broker.up) return [brokerDown(context)];
   const found: Condition[] = [];
+  const add = (one: Condition | null) => one && found.push(one);
   if (context.thrownAway.length > 0) found.push(hostileInput(context.thrownAway));
   if (context.certificate) found.push(expiringCertificate(context.certificate));
-  const bridge = bridgeDown(context);
-  if (bridge) found.push(bridge);
+  add(bridgeDown(context));
   const noZone = new ZoneAnalysis(null, context);
   const analyses = new Map<string | null, ZoneAnalysis>();
   for (const zone of registry.zones.values()) {
     const analysis = new ZoneAnalysis(zone, context);
     analyses.set(zone.id, analysis);
-    const outage = outageCondition(zone, analysis);
-    if (outage) found.push(outage);
-    const overloaded = overload(zone, analysis);
-    if (overloaded) found.push(overloaded);
+    add(outageCondition(zone, analysis));
+    add(overload(zone, analysis));
     found.push(...zoneConditions(zone, analysis));
   }
   // The checks change no facts, so their order does not matter.
   for (const pad of registry.pads.values())
     for (const update of PAD_UPDATES) update(pad, analyses.get(pad.zone) ?? noZone);
-  const run = <Member extends RobotFacts | PadFacts>(
-    members: Iterable<Member>,
-    checks: readonly Check<Member>[],
-  ) => {
+  const run = <One extends Member>(members: Iterable<One>, checks: readonly Check<One>[]) => {
     for (const member of members) {
-      if (!member.member && isUnconfirmed(member)) continue;
+      if (!member.member && member.isUnconfirmed) continue;
       const analysis = analyses.get(member.zone) ?? noZone;
       if (member.alarms.length > 0) found.push(...ownAlarms(member, analysis));
-      for (const check of member.member ? checks : []) {
-        const one = check(member, analysis);
-        if (one) found.push(one);
-      }
+      for (const check of member.member ? checks : []) add(check(member, analysis));
     }
   };
   run(registry.pads.values(), PAD_CHECKS);
@@ -129,6 +113,30 @@ function expiringCertificate(certificate: ExpiringCertificate): Condition {
   });
 }
 
+const WINDOW_MS = 60_000;
+
+/** Tracks the reasons for which the monitor dropped messages in the last minute. */
+export class HostileInput {
+  private readonly counts = new Map<string, number>();
+  private readonly grownAtMs = new Map<string, number>();
+
+  /** Only `DROP_REASONS` count. Other reasons, such as overload, are not the sender's fault. */
+  note(dropped: Readonly<Record<string, number>>, nowMs: number): void {
+    for (const reason of DROP_REASONS) {
+      const count = dropped[reason] ?? 0;
+      if (count > (this.counts.get(reason) ?? 0)) this.grownAtMs.set(reason, nowMs);
+      this.counts.set(reason, count);
+    }
+  }
+
+  lately(nowMs: number): string[] {
+    return [...this.grownAtMs]
+      .filter(([, atMs]) => nowMs - atMs < WINDOW_MS)
+      .map(([reason]) => reason)
+      .sort();
+  }
+}
+
 function hostileInput(reasons: readonly string[]): Condition {
   return condition('hostile-input', null, {
     text: `Invalid messages are being published on this swarm's topics (${reasons.join(', ')})`,
@@ -160,7 +168,7 @@ function isExpected({ code, member: id, pad }: Condition, zone: ZoneAnalysis): b
   const { robots, pads } = zone.context.registry;
   const member = robots.get(id ?? '') ?? pads.get(id ?? '');
   // The owner sees this error in the terminal, and the board is about to roll back.
-  if (code === 'program-unavailable' && member?.software?.trial) return isUp(member);
+  if (code === 'program-unavailable' && member?.software?.trial) return member.isUp;
   if (!EXPECTED.has(code)) return false;
   if (!member) return true;
   if (member.kind === 'robots') {
@@ -173,7 +181,7 @@ function isExpected({ code, member: id, pad }: Condition, zone: ZoneAnalysis): b
   return (
     member.kind === 'robots' &&
     [...zone.zone!.members].some(
-      (one) => !one.member && isUp(one) && !one.roster?.removed?.includes(one.id),
+      (one) => !one.member && one.isUp && !one.roster?.removed?.includes(one.id),
     )
   );
 }

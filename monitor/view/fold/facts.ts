@@ -12,22 +12,8 @@ import type { LinkStatus, Position } from '../../../src/runtime/member-state.ts'
 import type { WaitReport } from '../../../src/runtime/reason-text.ts';
 import type { ProgramError } from '../../../src/runtime/software.ts';
 import type { AlarmId } from '../alarm-records.ts';
-import type {
-  MemberKind,
-  PadReport,
-  Reported,
-  ReportedPhase,
-  ReportedService,
-} from '../telemetry.ts';
-import type {
-  HealthView,
-  OccupantView,
-  PadView,
-  ReportedAlarm,
-  SoftwareView,
-  WaitingView,
-  WaitView,
-} from '../view.ts';
+import type { MemberKind, PadReport, Reported, ReportedPhase, ReportedService } from '../telemetry.ts';
+import type { HealthView, OccupantView, PadView, ReportedAlarm, SoftwareView, WaitingView, WaitView } from '../view.ts';
 import { ClockEstimator } from './clock.ts';
 
 export type FencePair = readonly [epoch: number, counter: number];
@@ -57,101 +43,142 @@ export interface ListedAlarm extends ReportedAlarm {
   readonly untilMs?: number;
 }
 
-export interface MemberFacts {
-  readonly kind: MemberKind;
+export abstract class MemberFacts {
+  abstract readonly kind: MemberKind;
   readonly id: string;
   /** Listed in the swarm file, and therefore never removed. */
   readonly expected: boolean;
   /** It belongs to the swarm (membership.ts). */
-  member: boolean;
+  member = true;
   /** It was removed, deleted from the swarm file and switched off, so the view omits it. */
-  isGone: boolean;
+  isGone = false;
   /** What its own last state says about the swarm's members, and about itself. */
-  roster: Reported<'roster'> | null;
-  history: string | null;
-  claimsMembership: boolean;
-  zone: string | null;
-  online: boolean | null;
-  onlineSinceMs: number | null;
-  heardAtMs: number | null;
+  roster: Reported<'roster'> | null = null;
+  history: string | null = null;
+  claimsMembership = true;
+  zone: string | null = null;
+  online: boolean | null = null;
+  onlineSinceMs: number | null = null;
+  heardAtMs: number | null = null;
   /** The time of the last live message of any kind. */
-  signAtMs: number | null;
-  stale: boolean;
+  signAtMs: number | null = null;
+  stale = false;
   /** The member is not known to be offline, but has sent nothing for too long (presence.ts). */
-  isOverdue: boolean;
+  isOverdue = false;
   /** Its retained state seemed `ageMs` old when it arrived, and nothing has followed it. */
-  doubt: { readonly sinceMs: number; readonly ageMs: number } | null;
+  doubt: { readonly sinceMs: number; readonly ageMs: number } | null = null;
   /** It appears to be down only because its gateway is, or recently was. */
-  isBehindGateway: boolean;
+  isBehindGateway = false;
   /** `isDown` at the last evaluation, and when that last ended. */
-  wasDown: boolean;
-  backAtMs: number | null;
+  wasDown = false;
+  backAtMs: number | null = null;
   /** When the retained state was written, by the member's wall clock. */
-  keptFromMs: number | null;
+  keptFromMs: number | null = null;
   /** That time on the monitor's clock, while a running member need not have replaced the state yet. */
-  recentAtMs: number | null;
+  recentAtMs: number | null = null;
   /**
    * When an operator acknowledged the member's silence (monitor's wall clock). Reset by a new message.
    */
-  lookedAtMs: number | null;
+  lookedAtMs: number | null = null;
   /** The `t` of the state that was acknowledged, so that two clocks need not be compared. */
-  lookedStateT: number | null;
-  at: Position | null;
-  boot: number | null;
-  standing: Reported<'standing'> | null;
-  leader: string | null;
-  epoch: number | null;
+  lookedStateT: number | null = null;
+  at: Position | null = null;
+  boot: number | null = null;
+  standing: Reported<'standing'> | null = null;
+  leader: string | null = null;
+  epoch: number | null = null;
   /** When it was seen to change `leader` or `epoch`. */
-  leaderChangedAtMs: number | null;
+  leaderChangedAtMs: number | null = null;
   /** Since when the member has claimed leadership in this epoch. */
-  leadsSinceMs: number | null;
-  fault: string | null;
-  isStarting: boolean;
+  leadsSinceMs: number | null = null;
+  fault: string | null = null;
+  isStarting = false;
   /** The fault and the alarms of its state, and recent alarm events (take-alarms.ts). */
-  alarms: readonly ListedAlarm[];
+  alarms: readonly ListedAlarm[] = [];
   /** The reason for a graceful stop, until the member is back online. */
-  stopped: string | null;
-  via: string | null;
+  stopped: string | null = null;
+  via: string | null = null;
   /** The `mono` of the last live state, if a gateway has relayed it. */
-  relayedMono: number | null;
+  relayedMono: number | null = null;
   /** When the last live state arrived that was not a gateway's repetition. */
-  newStateAtMs: number | null;
+  newStateAtMs: number | null = null;
   /** The member has written that state at this time, or later. */
-  saidAtMs: number | null;
-  health: HealthView;
+  saidAtMs: number | null = null;
+  health: HealthView = {
+    sent: null,
+    heard: null,
+    dropped: {},
+    retries: null,
+    roundTripMs: null,
+    tokenAgeMs: {},
+  };
   /** Null unless the member reports several links. */
-  links: readonly LinkStatus[] | null;
-  software: SoftwareView | null;
+  links: readonly LinkStatus[] | null = null;
+  software: SoftwareView | null = null;
   /** `key` identifies the occurrence, so that a repeated state does not change its time. */
-  programError: { readonly key: number | string | null; readonly view: ProgramError } | null;
-  frames: Reported<'frames'> | null;
+  programError: { readonly key: number | string | null; readonly view: ProgramError } | null = null;
+  frames: Reported<'frames'> | null = null;
   /** Recent counts of received frames: those with a mismatched key, and those accepted. */
-  readonly hearing: { readonly atMs: number; readonly misfits: number; readonly taken: number }[];
-  readonly clock: ClockEstimator;
-  pads: readonly PadReport[];
+  readonly hearing: { readonly atMs: number; readonly misfits: number; readonly taken: number }[] =
+    [];
+  readonly clock = new ClockEstimator();
+  pads: readonly PadReport[] = [];
+
+  constructor(id: string, listed?: ExpectedMember) {
+    this.id = id;
+    this.expected = listed !== undefined;
+  }
+
+  /** Whether an operator has acknowledged the member's silence since its last message. */
+  get isAcknowledged(): boolean {
+    const { lookedAtMs, lookedStateT, keptFromMs } = this;
+    if (lookedAtMs === null) return false;
+    if (keptFromMs === null) return true;
+    return lookedStateT === null ? keptFromMs <= lookedAtMs : keptFromMs === lookedStateT;
+  }
+
+  /** Whether the member's data is current: it is not offline, and its state is not a retained one. */
+  get isLive(): boolean {
+    return this.online !== false && !this.isOverdue && !this.stale && this.signAtMs !== null;
+  }
+
+  /** Whether the member is known to be offline, or has sent nothing for too long. */
+  get isDown(): boolean {
+    return (this.online === false || this.isOverdue) && !this.isBehindGateway;
+  }
+
+  /** Whether the member is online, and nothing contradicts that. */
+  get isUp(): boolean {
+    return this.online === true && !this.isOverdue && this.doubt === null;
+  }
+
+  /** Whether the member's data is too old to raise an alarm. */
+  get isUnconfirmed(): boolean {
+    return this.online === false || this.isOverdue || this.doubt !== null;
+  }
 }
 
-export interface RobotFacts extends MemberFacts {
-  readonly kind: 'robots';
-  phase: ReportedPhase | null;
-  phaseSinceMs: number | null;
+export class RobotFacts extends MemberFacts {
+  readonly kind = 'robots';
+  phase: ReportedPhase | null = null;
+  phaseSinceMs: number | null = null;
   /** When the monitor first saw the phase, which may have begun before the monitor started. */
-  phaseSeenAtMs: number | null;
+  phaseSeenAtMs: number | null = null;
   /** When the robot entered its phase, by its own clock. An older state does not override it. */
-  phaseMono: number | null;
-  battery: number | null;
-  place: Reported<'place'> | null;
-  charging: boolean | null;
-  held: boolean;
-  disabled: boolean;
-  parkedBy: Reported<'parkedBy'> | null;
+  phaseMono: number | null = null;
+  battery: number | null = null;
+  place: Reported<'place'> | null = null;
+  charging: boolean | null = null;
+  held = false;
+  disabled = false;
+  parkedBy: Reported<'parkedBy'> | null = null;
   /** As reported, so it may be anything. */
-  restReason: unknown;
+  restReason: unknown = null;
   /** When its parking last ended. The statistics count a wait only from then on. */
-  resumedAtMs: number;
-  standby: boolean;
+  resumedAtMs = 0;
+  standby = false;
   /** By pad: its admissions according to its state, on the monitor's clock. */
-  admittedAtMs: ReadonlyMap<string, number>;
+  admittedAtMs: ReadonlyMap<string, number> = new Map();
   runSeconds?: number | undefined;
   chargeSeconds?: number | undefined;
   batteryFacts?: BatteryFacts | undefined;
@@ -167,30 +194,30 @@ export interface RobotFacts extends MemberFacts {
     | undefined;
   requests?: Reported<'requests'> | undefined;
   /** It keeps working while it is in a queue. */
-  working: boolean;
-  stay: ReportedStay | null;
+  working = false;
+  stay: ReportedStay | null = null;
   /** The robot's last pad, until it reports being elsewhere. This outlasts any lease. */
-  lastPad: string | null;
+  lastPad: string | null = null;
   /** Another robot has used `lastPad` while this one was down. */
-  isDisplaced: boolean;
+  isDisplaced = false;
   /** It stays docked while Roost restarts, as during an update. */
-  isRestarting: boolean;
+  isRestarting = false;
   /** The corridors that it has entered and not left. */
-  readonly corridors: Set<string>;
+  readonly corridors: Set<string> = new Set();
   /** Where it last docked, and its level there once the gauge had settled. */
-  visit: { readonly pad: string; readonly fromPercent: number | null } | null;
+  visit: { readonly pad: string; readonly fromPercent: number | null } | null = null;
   /** The pads that it has confused, according to their contact sensors. */
-  mixUp: readonly [intended: string, reached: string] | null;
+  mixUp: readonly [intended: string, reached: string] | null = null;
   /** The first free pad that it requested during this wait, with the pad's `entries` then. */
-  firstChoice: { readonly pad: PadFacts; readonly entries: number } | null;
-  ask: PendingRequest | null;
+  firstChoice: { readonly pad: PadFacts; readonly entries: number } | null = null;
+  ask: PendingRequest | null = null;
   /** The wait in progress. Unlike `ask`, it lasts while a robot with a turn waits for a corridor. */
-  waitTimer: WaitTimer | null;
-  wait: WaitView | null;
+  waitTimer: WaitTimer | null = null;
+  wait: WaitView | null = null;
   /** The wait reason from the last state, and when its countdown began. */
-  waitReport: (WaitReport & { readonly atMs: number }) | null;
-  waiting: WaitingView | null;
-  entries: number;
+  waitReport: (WaitReport & { readonly atMs: number }) | null = null;
+  waiting: WaitingView | null = null;
+  entries = 0;
 }
 
 /** A robot's stay on a pad, as the robot reports it. */
@@ -233,48 +260,58 @@ interface WaitTimer {
   withdrawnMono: number | null;
 }
 
-export interface PadFacts extends MemberFacts {
-  readonly kind: 'pads';
+export class PadFacts extends MemberFacts {
+  readonly kind = 'pads';
   guard: GuardName | null;
   readonly corridor: boolean;
   readonly lane: PadView['lane'];
-  phase: ReportedPhase | null;
-  power: boolean | null;
-  contact: boolean | null;
+  phase: ReportedPhase | null = null;
+  power: boolean | null = null;
+  contact: boolean | null = null;
   /** When `contact` last changed; null if that was not seen. */
-  contactSinceMs: number | null;
+  contactSinceMs: number | null = null;
   /** When robots have requested this pad in vain and then used another, since its last use. */
-  passedOver: { readonly firstMs: number; readonly lastMs: number } | null;
-  waking: boolean;
-  service: ReportedService;
-  token: TokenReport | null;
+  passedOver: { readonly firstMs: number; readonly lastMs: number } | null = null;
+  waking = false;
+  service: ReportedService = 'open';
+  token: TokenReport | null = null;
   /** The robot that each acceptor has admitted. */
-  readonly grants: Map<string, string | null>;
+  readonly grants: Map<string, string | null> = new Map();
   /** The last admission known to have ended. Later messages with this fence were delayed. */
-  released: FencePair | null;
+  released: FencePair | null = null;
   /** Robots that report being on the pad. */
-  readonly guests: Set<string>;
+  readonly guests: Set<string> = new Set();
   /** Robots whose `lastPad` is this pad. */
-  readonly lastOn: Set<string>;
+  readonly lastOn: Set<string> = new Set();
   /** Those of `lastOn` that are offline and not acknowledged. */
-  lost: readonly string[];
+  lost: readonly string[] = [];
   /** The guard's report of a robot that never left (left-behind.ts). */
-  leftBehind: { readonly robot: string | null; readonly reporter: MemberFacts } | null;
-  deputy: string | null;
+  leftBehind: { readonly robot: string | null; readonly reporter: MemberFacts } | null = null;
+  deputy: string | null = null;
   /** Robots that have requested the pad. */
-  readonly askers: Set<string>;
-  occupant: OccupantView | null;
-  queue: readonly WaitView[];
+  readonly askers: Set<string> = new Set();
+  occupant: OccupantView | null = null;
+  queue: readonly WaitView[] = [];
   /** Durations of recent stays, oldest first. */
-  pastStays: { readonly robot: string; readonly ms: number }[];
+  pastStays: { readonly robot: string; readonly ms: number }[] = [];
   /** Since when robots have been waiting while the pad is empty, or null. */
-  stalledSinceMs: number | null;
+  stalledSinceMs: number | null = null;
   /** Since when two robots have both claimed the pad, or null. */
-  overlapSinceMs: number | null;
+  overlapSinceMs: number | null = null;
   /** The last time that such an overlap lasted too long, and the robots involved. */
-  crowded: { readonly atMs: number; readonly robots: readonly string[] } | null;
-  entries: number;
+  crowded: { readonly atMs: number; readonly robots: readonly string[] } | null = null;
+  entries = 0;
+
+  constructor(id: string, listed?: ExpectedMember) {
+    super(id, listed);
+    this.guard = listed ? (listed.guard ?? 'controller') : null;
+    this.corridor = listed?.corridor ?? false;
+    this.at = listed?.at ?? null;
+    this.lane = listed?.lane;
+  }
 }
+
+export type Member = RobotFacts | PadFacts;
 
 /** The newest report of a pad's token from any member. */
 interface TokenReport {
@@ -286,166 +323,29 @@ interface TokenReport {
   readonly sinceMs: number;
 }
 
-export interface ZoneFacts {
+export class ZoneFacts {
   readonly id: string;
-  readonly members: Set<RobotFacts | PadFacts>;
+  readonly members: Set<Member> = new Set();
   /** Set while all members are down, and briefly afterwards. Lists those that failed together. */
   outage: {
     readonly members: ReadonlySet<MemberFacts>;
     readonly isOrderly: boolean;
     endedAtMs: number | null;
-  } | null;
-  leader: string | null;
-  epoch: number;
-  leaderSinceMs: number | null;
-  online: number;
+  } | null = null;
+  leader: string | null = null;
+  epoch = 0;
+  leaderSinceMs: number | null = null;
+  online = 0;
   /** The zone's robots according to its members; null if the roster was never changed. */
-  roster: ReadonlySet<string> | null;
+  roster: ReadonlySet<string> | null = null;
   /** Members have conflicting histories. They close their passive pads only if they have `heard` that. */
-  fork: 'heard' | 'unheard' | null;
+  fork: 'heard' | 'unheard' | null = null;
   /** The first and the last step of the latest maintenance (maintenance.ts). */
-  maintenance: { readonly sinceMs: number; readonly stepAtMs: number } | null;
-}
+  maintenance: { readonly sinceMs: number; readonly stepAtMs: number } | null = null;
 
-const NO_HEALTH: HealthView = {
-  sent: null,
-  heard: null,
-  dropped: {},
-  retries: null,
-  roundTripMs: null,
-  tokenAgeMs: {},
-};
-
-function newMember<Kind extends MemberKind>(kind: Kind, id: string, expected: boolean) {
-  return {
-    kind,
-    id,
-    expected,
-    member: true,
-    isGone: false,
-    roster: null,
-    history: null,
-    claimsMembership: true,
-    zone: null,
-    online: null,
-    onlineSinceMs: null,
-    heardAtMs: null,
-    signAtMs: null,
-    stale: false,
-    isOverdue: false,
-    doubt: null,
-    isBehindGateway: false,
-    wasDown: false,
-    backAtMs: null,
-    keptFromMs: null,
-    recentAtMs: null,
-    lookedAtMs: null,
-    lookedStateT: null,
-    at: null,
-    boot: null,
-    standing: null,
-    leader: null,
-    epoch: null,
-    leaderChangedAtMs: null,
-    leadsSinceMs: null,
-    fault: null,
-    isStarting: false,
-    alarms: [],
-    stopped: null,
-    via: null,
-    relayedMono: null,
-    newStateAtMs: null,
-    saidAtMs: null,
-    health: NO_HEALTH,
-    links: null,
-    software: null,
-    programError: null,
-    frames: null,
-    hearing: [],
-    clock: new ClockEstimator(),
-    pads: [],
-  };
-}
-
-export function newRobot(id: string, listed?: ExpectedMember): RobotFacts {
-  return {
-    ...newMember('robots', id, listed !== undefined),
-    phase: null,
-    phaseSinceMs: null,
-    phaseSeenAtMs: null,
-    phaseMono: null,
-    battery: null,
-    place: null,
-    charging: null,
-    held: false,
-    disabled: false,
-    parkedBy: null,
-    restReason: null,
-    resumedAtMs: 0,
-    standby: false,
-    admittedAtMs: new Map(),
-    working: false,
-    stay: null,
-    lastPad: null,
-    isDisplaced: false,
-    isRestarting: false,
-    corridors: new Set(),
-    visit: null,
-    mixUp: null,
-    firstChoice: null,
-    ask: null,
-    waitTimer: null,
-    wait: null,
-    waitReport: null,
-    waiting: null,
-    entries: 0,
-  };
-}
-
-export function newPad(id: string, listed?: ExpectedMember): PadFacts {
-  return {
-    ...newMember('pads', id, listed !== undefined),
-    guard: listed ? (listed.guard ?? 'controller') : null,
-    corridor: listed?.corridor ?? false,
-    at: listed?.at ?? null,
-    lane: listed?.lane,
-    phase: null,
-    power: null,
-    contact: null,
-    contactSinceMs: null,
-    passedOver: null,
-    waking: false,
-    service: 'open',
-    token: null,
-    grants: new Map(),
-    released: null,
-    guests: new Set(),
-    lastOn: new Set(),
-    lost: [],
-    leftBehind: null,
-    deputy: null,
-    askers: new Set(),
-    occupant: null,
-    queue: [],
-    pastStays: [],
-    stalledSinceMs: null,
-    overlapSinceMs: null,
-    crowded: null,
-    entries: 0,
-  };
-}
-
-export function newZone(id: string): ZoneFacts {
-  const nobody = {
-    leader: null,
-    epoch: 0,
-    leaderSinceMs: null,
-    online: 0,
-    roster: null,
-    fork: null,
-    maintenance: null,
-  };
-  return { id, members: new Set(), outage: null, ...nobody };
+  constructor(id: string) {
+    this.id = id;
+  }
 }
 
 /** Positive if `one` is the higher fence. */
@@ -458,34 +358,7 @@ export function isSameFence(one: FencePair | null, other: FencePair | null): boo
   return compareFences(one, other) === 0;
 }
 
-/** Whether an operator has acknowledged the member's silence since its last message. */
-export function isAcknowledged({ lookedAtMs, lookedStateT, keptFromMs }: MemberFacts): boolean {
-  if (lookedAtMs === null) return false;
-  if (keptFromMs === null) return true;
-  return lookedStateT === null ? keptFromMs <= lookedAtMs : keptFromMs === lookedStateT;
-}
-
 /** `pad p1`, `corridor way-1` */
 export function nameOf({ id, corridor }: PadFacts): string {
   return `${corridor ? 'corridor' : 'pad'} ${id}`;
-}
-
-/** Whether the member's data is current: it is not offline, and its state is not a retained one. */
-export function isLive(member: MemberFacts): boolean {
-  return member.online !== false && !member.isOverdue && !member.stale && member.signAtMs !== null;
-}
-
-/** Whether the member is known to be offline, or has sent nothing for too long. */
-export function isDown({ online, isOverdue, isBehindGateway }: MemberFacts): boolean {
-  return (online === false || isOverdue) && !isBehindGateway;
-}
-
-/** Whether the member is online, and nothing contradicts that. */
-export function isUp({ online, isOverdue, doubt }: MemberFacts): boolean {
-  return online === true && !isOverdue && doubt === null;
-}
-
-/** Whether the member's data is too old to raise an alarm. */
-export function isUnconfirmed({ online, isOverdue, doubt }: MemberFacts): boolean {
-  return online === false || isOverdue || doubt !== null;
 }

@@ -9,19 +9,21 @@
 import type { Measurement } from '../telemetry.ts';
 import type { FiguresView } from '../view.ts';
 import type { CounterIncrease } from './frames.ts';
-import { nearestRank, WINDOW_MS, WindowSums, WindowValues } from './window.ts';
 
+export const WINDOW_MS = 600_000;
+const SPAN_MS = 10_000;
+const MAX_VALUES = 10_000;
 /** More kinds of frames than the protocol has. */
 const MAX_KINDS = 64;
 
 export class Figures {
   private readonly startedAtMs: number;
   private entriesInAll = 0;
-  private readonly entries = new WindowSums(1);
+  private readonly entries = new WindowSums();
   private readonly waits = new WindowValues();
-  private readonly heardFrames = new WindowSums(1);
-  private readonly heardBytes = new WindowSums(MAX_KINDS);
-  private readonly reportedFrames = new WindowSums(MAX_KINDS);
+  private readonly heardFrames = new WindowSums();
+  private readonly heardBytes = new WindowSums();
+  private readonly reportedFrames = new WindowSums();
 
   constructor(startedAtMs: number) {
     this.startedAtMs = startedAtMs;
@@ -82,4 +84,57 @@ export class Figures {
 /** Rounds to three decimals. More precision would cause a delta on every update. */
 function rounded(value: number): number {
   return Math.round(value * 1000) / 1000;
+}
+
+// Sliding windows over the last ten minutes. Sums are kept in ten-second buckets, so memory does
+// not grow with traffic.
+
+/** Sums by key. */
+class WindowSums {
+  private spans: { readonly startMs: number; readonly sums: Map<string, number> }[] = [];
+
+  add(key: string, amount: number, atMs: number): void {
+    let last = this.spans.at(-1);
+    if (!last || atMs - last.startMs >= SPAN_MS) {
+      last = { startMs: atMs, sums: new Map() };
+      this.spans.push(last);
+      this.forget(atMs);
+    }
+    const { sums } = last;
+    const known = sums.get(key);
+    if (known !== undefined || sums.size < MAX_KINDS) sums.set(key, (known ?? 0) + amount);
+  }
+
+  totals(nowMs: number): Map<string, number> {
+    this.forget(nowMs);
+    const totals = new Map<string, number>();
+    for (const { sums } of this.spans)
+      for (const [key, sum] of sums) totals.set(key, (totals.get(key) ?? 0) + sum);
+    return totals;
+  }
+
+  private forget(nowMs: number): void {
+    while (this.spans.length > 0 && nowMs - this.spans[0]!.startMs > WINDOW_MS) this.spans.shift();
+  }
+}
+
+/** Individual values. On overflow the older half is dropped. */
+class WindowValues {
+  private values: { readonly atMs: number; readonly value: number }[] = [];
+
+  add(value: number, atMs: number): void {
+    this.values.push({ atMs, value });
+    if (this.values.length > MAX_VALUES) this.values = this.values.slice(MAX_VALUES / 2);
+  }
+
+  sorted(nowMs: number): number[] {
+    this.values = this.values.filter(({ atMs }) => nowMs - atMs <= WINDOW_MS);
+    return this.values.map(({ value }) => value).sort((one, other) => one - other);
+  }
+}
+
+/** The nearest-rank quantile of sorted values. */
+function nearestRank(sorted: readonly number[], share: number): number | null {
+  if (sorted.length === 0) return null;
+  return sorted[Math.max(0, Math.ceil(share * sorted.length) - 1)]!;
 }

@@ -8,17 +8,7 @@ import { alarmId } from '../alarm-records.ts';
 import { isPassive } from '../guards.ts';
 import type { PadReport } from '../telemetry.ts';
 import { type Condition, condition } from './condition.ts';
-import {
-  isAcknowledged,
-  isDown,
-  isLive,
-  isUnconfirmed,
-  isUp,
-  type ListedAlarm,
-  type MemberFacts,
-  type PadFacts,
-  type ZoneFacts,
-} from './facts.ts';
+import type { ListedAlarm, MemberFacts, PadFacts, ZoneFacts } from './facts.ts';
 import type { Registry } from './registry.ts';
 import { noteElsewhere } from './stays.ts';
 import { LEFT_ON_PAD } from './take-alarms.ts';
@@ -37,7 +27,7 @@ export function settleLeftBehind(registry: Registry, { members, leader }: ZoneFa
     if (!speaker) continue;
     // A robot that names another leader must not silence the one that is still leading.
     const rivals =
-      speaker === pad ? [] : [...members].filter((one) => one.leader === one.id && isLive(one));
+      speaker === pad ? [] : [...members].filter((one) => one.leader === one.id && one.isLive);
     const reporter = [speaker, ...rivals].find((one) => reportOf(one, pad)) ?? speaker;
     const alarm = reportOf(reporter, pad);
     const report = alarm ? { robot: alarm.robot ?? null, reporter } : null;
@@ -51,7 +41,7 @@ export function settleLeftBehind(registry: Registry, { members, leader }: ZoneFa
 
 /** Without a leader, any robot may report. Otherwise the last report stands until its robot is back. */
 function standIn(pad: PadFacts, members: ZoneFacts['members']): MemberFacts | undefined {
-  const running = [...members].filter((one) => one.member && isUp(one));
+  const running = [...members].filter((one) => one.member && one.isUp);
   return (
     running.find((one) => one.kind === 'robots' && reportOf(one, pad)) ??
     running.find(({ id }) => id === pad.leftBehind?.robot)
@@ -67,8 +57,8 @@ function reportOf({ id, alarms }: MemberFacts, pad: PadFacts): ListedAlarm | und
 
 /** The reports of the pad's running guards that record a robot from its grant. */
 export function recordsOf(registry: Registry, pad: PadFacts): [guard: string, PadReport][] {
-  return [...(registry.zones.get(pad.zone ?? '')?.members ?? [])]
-    .filter((member) => isGuard(member, pad) && isUp(member))
+  return [...registry.membersIn(pad.zone)]
+    .filter((member) => isGuard(member, pad) && member.isUp)
     .flatMap(({ id, pads }): [string, PadReport][] => {
       const report = pads.find((one) => one.pad === pad.id);
       return report?.cleared ? [[id, report]] : [];
@@ -79,7 +69,7 @@ export function recordsOf(registry: Registry, pad: PadFacts): [guard: string, Pa
 export function forgetCleared(registry: Registry, pad: PadFacts): void {
   for (const id of pad.lastOn) {
     const robot = registry.robots.get(id);
-    if (robot && isDown(robot) && hasCleared(registry, pad, id)) noteElsewhere(registry, robot);
+    if (robot?.isDown && hasCleared(registry, pad, id)) noteElsewhere(registry, robot);
   }
 }
 
@@ -89,7 +79,7 @@ export function isAccountedFor(
   named: string | undefined,
   { pads, context }: ZoneAnalysis,
 ): boolean {
-  if (!isDown(member)) return false;
+  if (!member.isDown) return false;
   const blocked = pads.filter(({ id }) => id === (named ?? id));
   return (
     blocked.some((pad) => hasCleared(context.registry, pad, member.id)) &&
@@ -109,17 +99,15 @@ function hasCleared(registry: Registry, pad: PadFacts, id: string): boolean {
 }
 
 export function leftBehind(pad: PadFacts, zone: ZoneAnalysis): Condition | null {
-  if (pad.leftBehind === null || (isDown(pad) && isAcknowledged(pad))) return null;
+  if (pad.leftBehind === null || (pad.isDown && pad.isAcknowledged)) return null;
   const { id } = pad;
   const { robot, reporter } = pad.leftBehind;
   const facts = zone.context.registry.robots.get(robot ?? '');
   // The robot's own alarm came first, and already names the pad or a corridor that leads to it.
   const isKnown =
-    facts !== undefined &&
-    (pad.lastOn.has(facts.id) || (isDown(facts) && facts.corridors.size > 0));
+    facts !== undefined && (pad.lastOn.has(facts.id) || (facts.isDown && facts.corridors.size > 0));
   const isDisputed =
-    facts !== undefined &&
-    isLive(facts) &&
+    facts?.isLive &&
     !isKnown &&
     (facts.place === 'away' || facts.stay !== null);
   return condition(LEFT_ON_PAD, pad, {
@@ -128,9 +116,9 @@ export function leftBehind(pad: PadFacts, zone: ZoneAnalysis): Condition | null 
     effects: zone.effectsOf([pad], 'until it is clear', facts),
     causes: [
       ...(isKnown ? [alarmId('member-offline', facts)] : []),
-      ...(isDown(pad) ? [alarmId('member-offline', pad)] : []),
+      ...(pad.isDown ? [alarmId('member-offline', pad)] : []),
     ],
     graceMs: isDisputed && !zone.context.isSnapshot ? ANSWER_MS : undefined,
-    mode: isUnconfirmed(reporter) ? 'unconfirmed' : undefined,
+    mode: reporter.isUnconfirmed ? 'unconfirmed' : undefined,
   });
 }

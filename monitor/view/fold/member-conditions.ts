@@ -1,4 +1,5 @@
 /** Alarm conditions that a member reports itself, and those of its clock. */
+
 import { advise, type Fix, roost } from '../../../src/protocol/fix.ts';
 import { alarmFix, alarmRecord, withBystanders } from '../../../src/protocol/index.ts';
 import { type AlarmId, alarmId, REPORTED, subjectFields } from '../alarm-records.ts';
@@ -6,16 +7,7 @@ import { ON_PAD_CODES, STRANDED_CODES } from '../alarm-traits.ts';
 import { formatList } from '../format.ts';
 import { blameBridge } from './bridge-conditions.ts';
 import { type Condition, condition, type Finding } from './condition.ts';
-import {
-  isAcknowledged,
-  isDown,
-  isUnconfirmed,
-  type ListedAlarm,
-  type MemberFacts,
-  nameOf,
-  type PadFacts,
-  type RobotFacts,
-} from './facts.ts';
+import { type ListedAlarm, type Member, type MemberFacts, nameOf, type PadFacts, type RobotFacts } from './facts.ts';
 import { isAccountedFor } from './left-behind.ts';
 import { alarmOf, FAILED_TURN_CODES, faultOrAlarmIds } from './take-alarms.ts';
 import type { ZoneAnalysis } from './zone-analysis.ts';
@@ -27,9 +19,9 @@ const OCCUPANT_GRACE_MS = 20_000;
 /** The hub is flashed last, so its monitor starts just before the new robots get their answer. */
 const JOIN_GRACE_MS = 20_000;
 
-export function ownAlarms(member: RobotFacts | PadFacts, zone: ZoneAnalysis): Condition[] {
+export function ownAlarms(member: Member, zone: ZoneAnalysis): Condition[] {
   // A problem has not been fixed just because its member went offline.
-  if (isDown(member) && (member.stopped !== null || isAcknowledged(member))) return [];
+  if (member.isDown && (member.stopped !== null || member.isAcknowledged)) return [];
   return member.alarms.flatMap((alarm): Condition | [] => {
     const { id, code, from, untilMs = Number.POSITIVE_INFINITY } = alarm;
     const isOver =
@@ -47,7 +39,7 @@ export function ownAlarms(member: RobotFacts | PadFacts, zone: ZoneAnalysis): Co
       id,
       code,
       severity: isCritical ? 'critical' : 'warning',
-      mode: isUnconfirmed(member) ? 'unconfirmed' : undefined,
+      mode: member.isUnconfirmed ? 'unconfirmed' : undefined,
       ...finding,
       text: withBystanders(finding.text, obstructed?.resting),
       graceMs: finding.graceMs ?? REPORTED.graceMs,
@@ -56,7 +48,7 @@ export function ownAlarms(member: RobotFacts | PadFacts, zone: ZoneAnalysis): Co
 }
 
 /** An event has no end, but the member's state may show that its problem is over. */
-function isRefuted(code: string, member: RobotFacts | PadFacts): boolean {
+function isRefuted(code: string, member: Member): boolean {
   if (code === 'no-majority') return member.leader !== null;
   if (code !== 'pad-blocked' || member.kind !== 'pads') return false;
   return member.contact === false || member.phase === 'leased';
@@ -73,10 +65,10 @@ function wrongPadIds(robot: RobotFacts): AlarmId[] {
   return [alarmOf(robot, 'wrong-pad')?.id ?? alarmId('wrong-pad', robot)];
 }
 
-function wordingOf(member: RobotFacts | PadFacts, alarm: ListedAlarm, zone: ZoneAnalysis): Finding {
+function wordingOf(member: Member, alarm: ListedAlarm, zone: ZoneAnalysis): Finding {
   const { id } = member;
   const isFault = alarm.from === 'fault';
-  if (isDown(member))
+  if (member.isDown)
     return {
       text: `Last report: ${isFault ? `${id} has a fault: ${alarm.reason}` : alarm.text}`,
       fix: alarm.fix,
@@ -250,7 +242,7 @@ export function clockDrift(member: MemberFacts, { context }: ZoneAnalysis): Cond
 function padToTell(robot: RobotFacts, zone: ZoneAnalysis): PadFacts | undefined {
   const blocked = zone.blockedBy(robot);
   const pads = blocked.length > 0 ? blocked : zone.padsOf(robot);
-  const running = pads.filter((pad) => !isDown(pad));
+  const running = pads.filter((pad) => !pad.isDown);
   const mayHold = ({ occupant }: PadFacts): boolean => (occupant?.robot ?? robot.id) === robot.id;
   return running.find(mayHold) ?? running[0] ?? pads[0];
 }

@@ -1,5 +1,5 @@
 /** Decides which robots and pads belong to a zone, from the rosters that its members publish. */
-import { isDown, isLive, isUnconfirmed, isUp, type MemberFacts, type ZoneFacts } from './facts.ts';
+import type { MemberFacts, ZoneFacts } from './facts.ts';
 import { markPadsDirty, type Registry } from './registry.ts';
 import { alarmOf, FORK_CODE } from './take-alarms.ts';
 
@@ -12,7 +12,7 @@ export function settleMembership(registry: Registry, zone: ZoneFacts): void {
   const voters = roster?.robots ? new Set(Object.keys(roster.robots)) : null;
   zone.roster = voters;
   for (const one of zone.members) {
-    const isDeleted = registry.deleted.has(one.id) && !isUp(one);
+    const isDeleted = registry.deleted.has(one.id) && !one.isUp;
     const isListed = belongs(one, roster);
     const isDisputed =
       !isListed &&
@@ -35,7 +35,7 @@ export function settleMembership(registry: Registry, zone: ZoneFacts): void {
 /** Running members decide, because a retained roster may be that of an earlier swarm. */
 function witnessesOf(members: readonly MemberFacts[]): MemberFacts[] {
   const reporters = members.filter(({ stale, heardAtMs }) => stale || heardAtMs !== null);
-  const running = reporters.filter((one) => !isUnconfirmed(one));
+  const running = reporters.filter((one) => !one.isUnconfirmed);
   return running.length > 0 ? running : reporters;
 }
 
@@ -44,7 +44,7 @@ function isConfirmedOut(one: MemberFacts, witnesses: readonly MemberFacts[]): bo
   if (!one.claimsMembership) return true;
   // A gateway publishes the states of the members behind it, so they are no separate witnesses.
   const asked = witnesses.filter(
-    (other) => (other.via ?? other.id) === other.id && (other !== one || isLive(one)),
+    (other) => (other.via ?? other.id) === other.id && (other !== one || one.isLive),
   );
   return asked.length < 2 || asked.filter(({ roster }) => !belongs(one, roster)).length >= 2;
 }
@@ -68,7 +68,7 @@ function belongs(one: MemberFacts, roster: Roster): boolean {
   if (removed.includes(id) || retired.includes(id)) return false;
   if (!robots) return claimsMembership;
   // A member that was taken back while it was off has not learned that yet.
-  if (kind === 'pads' || Object.hasOwn(robots, id)) return claimsMembership || isDown(one);
+  if (kind === 'pads' || Object.hasOwn(robots, id)) return claimsMembership || one.isDown;
   // Visitors are in no roster.
   return !expected && claimsMembership;
 }
@@ -80,7 +80,7 @@ function forkAmong(witnesses: readonly MemberFacts[]): ZoneFacts['fork'] {
   for (const one of witnesses) {
     const { history } = one;
     const version = one.roster?.version;
-    if (history === null || isUnconfirmed(one)) continue;
+    if (history === null || one.isUnconfirmed) continue;
     if ((names.get(version) ?? history) !== history) return 'unheard';
     names.set(version, history);
   }

@@ -6,8 +6,8 @@
  */
 
 import type { EventRecord } from '../../../src/runtime/trace.ts';
-import type { Telemetry } from '../telemetry.ts';
 import type { MemberFacts } from './facts.ts';
+import type { StateArrival } from './registry.ts';
 
 /** A change is captured within 50 ms and sent within 100 ms. The rest allows for a busy machine. */
 const WRITTEN_BEFORE_MS = 300;
@@ -33,11 +33,8 @@ type StateOrder = 'new' | 'repeated' | 'restarted';
  * Orders what a gateway relays. It repeats a member's last state, however old, and the radio sends a
  * state ahead of most events that led to it. Both carry the time of the fact on the gateway's clock.
  */
-export function noteStateOrder(
-  member: MemberFacts,
-  { state: { via, mono }, retained }: Telemetry & { what: 'state' },
-  atMs: number,
-): StateOrder {
+export function noteStateOrder({ member, state, retained, atMs }: StateArrival): StateOrder {
+  const { via, mono } = state;
   const before = member.relayedMono;
   member.relayedMono = via === undefined || retained ? null : (mono ?? null);
   if (before !== null && member.relayedMono === before) return 'repeated';

@@ -7,16 +7,7 @@ import { isPassive } from '../guards.ts';
 import { CATCH_UP_MS } from '../records.ts';
 import type { AlarmContext } from './alarm-context.ts';
 import { type Condition, condition, type Finding } from './condition.ts';
-import {
-  isAcknowledged,
-  isDown,
-  isUp,
-  type MemberFacts,
-  nameOf,
-  type PadFacts,
-  type RobotFacts,
-  type ZoneFacts,
-} from './facts.ts';
+import { type Member, type MemberFacts, nameOf, type PadFacts, type RobotFacts, type ZoneFacts } from './facts.ts';
 import { recordsOf } from './left-behind.ts';
 import { UPDATE_REASON } from './maintenance-steps.ts';
 import { downSinceMs, gatewayOf, RECOVERY_MS, TOGETHER_MS, wasHeard } from './presence.ts';
@@ -34,17 +25,14 @@ const RECOVERING = {
   mode: 'recovering',
 } as const;
 
-export function offlineCondition(
-  member: RobotFacts | PadFacts,
-  zone: ZoneAnalysis,
-): Condition | null {
+export function offlineCondition(member: Member, zone: ZoneAnalysis): Condition | null {
   const { context } = zone;
   const { id, backAtMs } = member;
   const isBack = backAtMs !== null && context.nowMs - backAtMs < RECOVERY_MS;
-  if (!isDown(member) && !isBack) return null;
-  if (isAcknowledged(member)) return null;
+  if (!member.isDown && !isBack) return null;
+  if (member.isAcknowledged) return null;
   const code = offlineCode(member);
-  if (!isDown(member))
+  if (!member.isDown)
     return condition(code, member, { ...RECOVERING, text: `${id} is back online` });
   const behind = behindGateway(member, zone);
   const wording =
@@ -77,11 +65,7 @@ function isUpdating(member: MemberFacts, { nowMs }: AlarmContext): boolean {
   return member.stopped === UPDATE_REASON && sinceMs !== null && nowMs - sinceMs < RESTART_GRACE_MS;
 }
 
-function graceOf(
-  member: RobotFacts | PadFacts,
-  isOnPad: boolean,
-  context: AlarmContext,
-): number | undefined {
+function graceOf(member: Member, isOnPad: boolean, context: AlarmContext): number | undefined {
   if (context.isSnapshot) return 0;
   if (member.kind === 'robots' && member.isRestarting) return RESTART_GRACE_MS;
   // The member's last will may come first when its gateway has lost power.
@@ -154,7 +138,7 @@ function padWording(pad: PadFacts, zone: ZoneAnalysis, behind: readonly string[]
 /** A docked robot notices a dead pad only when its lease is not renewed. */
 function dockedEffect({ id, occupant }: PadFacts, { context, rules }: ZoneAnalysis): string[] {
   const robot = occupant && context.registry.robots.get(occupant.robot);
-  if (!robot || !isUp(robot) || robot.phase !== 'charging') return [];
+  if (!robot?.isUp || robot.phase !== 'charging') return [];
   const within = rules ? ` within ${formatWholeSeconds(rules.dockedLeaseMs)}` : '';
   return [`${robot.id} is still docked, and leaves${within} unless ${id} renews its lease`];
 }
@@ -226,9 +210,7 @@ export function outageCondition({ id, outage }: ZoneFacts, zone: ZoneAnalysis): 
   const members = [...outage.members];
   const code = outage.isOrderly ? 'zone-shut-down' : 'zone-offline';
   const name = where === '' ? 'The swarm' : `Zone ${id}`;
-  const down = members.filter(
-    (member) => member.member && isDown(member) && !isAcknowledged(member),
-  );
+  const down = members.filter((member) => member.member && member.isDown && !member.isAcknowledged);
   if (outage.endedAtMs !== null) {
     const names = formatList(down.map((member) => member.id).sort(compareIds));
     const effects = down.length === 0 ? [] : [`Still offline: ${names}`];

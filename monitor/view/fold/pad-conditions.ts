@@ -7,15 +7,7 @@ import { formatList, formatWholeSeconds, waitText } from '../format.ts';
 import { isPassive } from '../guards.ts';
 import { isOnCable } from '../members.ts';
 import { type Condition, condition } from './condition.ts';
-import {
-  isAcknowledged,
-  isDown,
-  isUnconfirmed,
-  isUp,
-  nameOf,
-  type PadFacts,
-  type RobotFacts,
-} from './facts.ts';
+import { nameOf, type PadFacts, type RobotFacts } from './facts.ts';
 import { restartStall } from './queues.ts';
 import { lengthsFor } from './stay-lengths.ts';
 import { alarmOf, deadPadOf } from './take-alarms.ts';
@@ -120,7 +112,7 @@ export function outOfService(pad: PadFacts, zone: ZoneAnalysis): Condition | nul
     // A robot that has run empty still needs the pad.
     const isFlat = battery <= zone.rulesOf(robot).criticalBelow && robot.stopped === null;
     if (held || isOnCable(robot) || isBeingServed(robot)) return false;
-    if (isDown(robot) && (!isFlat || isAcknowledged(robot))) return false;
+    if (robot.isDown && (!isFlat || robot.isAcknowledged)) return false;
     // A robot counts at one pad only, so that several closed pads raise one alarm.
     return zone.obstaclesFor(robot).find(({ closed }) => closed)?.closed === pad;
   });
@@ -132,7 +124,7 @@ export function outOfService(pad: PadFacts, zone: ZoneAnalysis): Condition | nul
     text: `${name} ${pad.id} is out of service, and ${needs}`,
     fix: advise`Run ${roost('resume', pad.id)} to put it back into service.`,
     effects: zone.effectsOf([pad], `while ${pad.id} is out of service`),
-    mode: starving.every(isUnconfirmed) ? 'unconfirmed' : undefined,
+    mode: starving.every((one) => one.isUnconfirmed) ? 'unconfirmed' : undefined,
     graceMs: isUrgent || zone.context.isSnapshot ? 0 : undefined,
   });
 }
@@ -180,9 +172,9 @@ export function mixedUpPads(robot: RobotFacts, zone: ZoneAnalysis): Condition | 
 
 function touchedInstead(robot: RobotFacts, zone: ZoneAnalysis): PadFacts | undefined {
   const { phase, phaseSinceMs, lastPad } = robot;
-  if (phase !== 'charging' || phaseSinceMs === null || !isUp(robot)) return undefined;
+  if (phase !== 'charging' || phaseSinceMs === null || !robot.isUp) return undefined;
   const intended = zone.context.registry.pads.get(lastPad ?? '');
-  if (intended?.contact !== false || !isUp(intended)) return undefined;
+  if (intended?.contact !== false || !intended.isUp) return undefined;
   return zone.pads.find(
     (pad) =>
       alarmOf(pad, 'pad-blocked') &&

@@ -6,27 +6,16 @@
  * last wills say nothing about the members behind it.
  */
 
-import type { EventRecord } from '../../../src/runtime/trace.ts';
 import { isPassive } from '../guards.ts';
 import type { MemberState, Telemetry } from '../telemetry.ts';
 import type { AlarmContext } from './alarm-context.ts';
-import {
-  isAcknowledged,
-  isDown,
-  isUnconfirmed,
-  type MemberFacts,
-  type PadFacts,
-  type RobotFacts,
-  type ZoneFacts,
-} from './facts.ts';
-import { markPadsDirty, type Registry } from './registry.ts';
+import type { Member, MemberFacts, ZoneFacts } from './facts.ts';
+import { type EventArrival, markPadsDirty, type Registry, type StateArrival } from './registry.ts';
 
 /** Members that fail together are noticed within one keepalive or one state interval. */
 export const TOGETHER_MS = 35_000;
 /** How long the consequences of a problem may take to follow its end. */
 export const RECOVERY_MS = 60_000;
-
-type Member = RobotFacts | PadFacts;
 
 export interface Availability {
   readonly online: boolean;
@@ -56,11 +45,7 @@ export function setOnline(
   return true;
 }
 
-export function noteStateArrival(
-  member: Member,
-  { state, retained }: Telemetry & { what: 'state' },
-  atMs: number,
-): void {
+export function noteStateArrival({ member, state, retained, atMs }: StateArrival): void {
   if (retained) {
     member.stale = true;
     member.keptFromMs = state.t ?? null;
@@ -74,12 +59,7 @@ export function noteStateArrival(
   }
 }
 
-export function noteEventArrival(
-  registry: Registry,
-  member: Member,
-  event: EventRecord,
-  atMs: number,
-): void {
+export function noteEventArrival({ registry, member, event, atMs }: EventArrival): void {
   member.lookedAtMs = null;
   // An event forwarded by a gateway has the gateway's timestamps.
   if (member.via === null && event.via === undefined)
@@ -151,7 +131,7 @@ function refreshedWithinMs(via: string | null, context: AlarmContext): number {
 /** Whether only the member's next state can show if its clock is wrong or it has died. */
 export function isAwaited(member: MemberFacts): boolean {
   if (member.online === false || member.isBehindGateway) return false;
-  if (isUnconfirmed(member)) return wasHeard(member) && !(isDown(member) && isAcknowledged(member));
+  if (member.isUnconfirmed) return wasHeard(member) && !(member.isDown && member.isAcknowledged);
   return member.online === true && member.keptFromMs !== null && member.recentAtMs === null;
 }
 
@@ -165,7 +145,7 @@ export function updatePresence(context: AlarmContext): void {
     for (const member of members.values()) {
       updateGateway(member, context);
       expireRecentState(member, context);
-      if (isDown(member) === member.wasDown) continue;
+      if (member.isDown === member.wasDown) continue;
       member.wasDown = !member.wasDown;
       member.backAtMs = member.wasDown || member.isBehindGateway ? null : nowMs;
     }
@@ -217,7 +197,7 @@ function updateGateway(member: Member, context: AlarmContext): void {
 
 function isCutOff(member: Member, gateway: Member, context: AlarmContext): boolean {
   if (member.stopped !== null) return false;
-  if (!isDown(gateway)) {
+  if (!gateway.isDown) {
     // A restarted gateway publishes a member only from its next report on.
     const backForMs = context.nowMs - (gateway.backAtMs ?? context.nowMs);
     return member.isBehindGateway && backForMs <= context.silentAfterMs;
@@ -243,7 +223,7 @@ function updateOutage(zone: ZoneFacts, { nowMs }: AlarmContext): void {
     if (nowMs - (zone.outage?.endedAtMs ?? 0) > RECOVERY_MS) zone.outage = null;
     return;
   }
-  const down = [...zone.members].filter((one) => one.member && isDown(one));
+  const down = [...zone.members].filter((one) => one.member && one.isDown);
   const times = down.flatMap((member) => downSinceMs(member) ?? []);
   const lastMs = times.length > 0 ? Math.max(...times) : 0;
   const affected = down.filter((one) => one.stopped !== null || hasFailedWith(one, lastMs, 0));

@@ -8,7 +8,7 @@
  */
 import { median } from '../../../src/common/median.ts';
 import type { WaitView } from '../view.ts';
-import { isDown, isLive, type MemberFacts, type PadFacts, type RobotFacts } from './facts.ts';
+import type { MemberFacts, PadFacts, RobotFacts } from './facts.ts';
 import type { Registry } from './registry.ts';
 import { lengthsFor } from './stay-lengths.ts';
 import { obstacleOf } from './waiting.ts';
@@ -126,22 +126,19 @@ function queueOf(registry: Registry, pad: PadFacts, nowMs: number): WaitView[] {
 
 function waitsAt(pad: PadFacts, robot: RobotFacts): boolean {
   const awaited = awaitedPad(robot);
-  return (
-    robot.member && !isDown(robot) && (awaited === null ? isAsking(robot) : awaited === pad.id)
-  );
+  return robot.member && !robot.isDown && (awaited === null ? isAsking(robot) : awaited === pad.id);
 }
 
 /** A reported queue may lag, so the robot's own report takes precedence. */
 function stillWaits(pad: PadFacts, robot: RobotFacts | undefined): boolean {
   if (!robot) return true;
-  const hasReported = awaitedPad(robot) !== null || (isLive(robot) && robot.phase !== null);
-  return hasReported ? waitsAt(pad, robot) : robot.member && !isDown(robot);
+  const hasReported = awaitedPad(robot) !== null || (robot.isLive && robot.phase !== null);
+  return hasReported ? waitsAt(pad, robot) : robot.member && !robot.isDown;
 }
 
 function askersOf(registry: Registry, pad: PadFacts): RobotFacts[] {
-  const zone = pad.zone === null ? undefined : registry.zones.get(pad.zone);
   const ids = new Set(pad.askers);
-  for (const { kind, id } of zone?.members ?? []) if (kind === 'robots') ids.add(id);
+  for (const { kind, id } of registry.membersIn(pad.zone)) if (kind === 'robots') ids.add(id);
   return (
     [...ids]
       .flatMap((id) => registry.robots.get(id) ?? [])
@@ -158,7 +155,7 @@ function expectedWaitsMs(
   order: readonly string[],
   nowMs: number,
 ): number[] {
-  const admitsNobody = isDown(pad) || pad.fault !== null || pad.service === 'held';
+  const admitsNobody = pad.isDown || pad.fault !== null || pad.service === 'held';
   const mayBeBlocked = pad.lost.length > 0 || pad.leftBehind !== null;
   if (admitsNobody || pad.waking || mayBeBlocked) return [];
   const waitsMs: number[] = [];

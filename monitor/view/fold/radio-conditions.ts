@@ -3,7 +3,7 @@
 import { type AlarmId, alarmId } from '../alarm-records.ts';
 import { isPassive } from '../guards.ts';
 import { type Condition, condition } from './condition.ts';
-import { isUp, type MemberFacts, type PadFacts, type RobotFacts } from './facts.ts';
+import type { MemberFacts, PadFacts, RobotFacts } from './facts.ts';
 import { forgetPassedOver } from './visits.ts';
 import { awaited, type ZoneAnalysis } from './zone-analysis.ts';
 
@@ -19,7 +19,7 @@ function causesOf(member: MemberFacts, zone: ZoneAnalysis): AlarmId[] {
 /** A robot is `requesting` until it hears that another member has heard it. */
 export function unansweredRobot(robot: RobotFacts, zone: ZoneAnalysis): Condition | null {
   const { id, phase } = robot;
-  if (phase !== 'requesting' || !isUp(robot) || robot.via !== null) return null;
+  if (phase !== 'requesting' || !robot.isUp || robot.via !== null) return null;
   const pad = zone.context.registry.pads.get(awaited(robot) ?? '');
   return condition('radio-silent', robot, {
     causes: causesOf(robot, zone),
@@ -35,7 +35,7 @@ function isCutOff(robot: RobotFacts, pad: PadFacts, zone: ZoneAnalysis): boolean
   const hears = ({ hearing }: MemberFacts) =>
     hearing.some(({ taken, atMs }) => taken > 0 && zone.context.nowMs - atMs < QUIET_MS);
   const guards: readonly MemberFacts[] = isPassive(pad) ? zone.robots : [pad];
-  const listeners = guards.filter((one) => one !== robot && isUp(one) && hears(one));
+  const listeners = guards.filter((one) => one !== robot && one.isUp && hears(one));
   if (listeners.length === 0 || zone.obstacleAt(pad)) return false;
   const isListed = listeners.some(({ pads }) =>
     pads.some(({ queue, holder }) => holder === robot.id || queue?.includes(robot.id)),

@@ -4,17 +4,10 @@
  * Values derived from several records (occupant, queue, leader) are computed once per batch of
  * messages. Pads and zones that need this are marked dirty and updated by settle.ts.
  */
-import type { MemberKind } from '../telemetry.ts';
-import {
-  type ExpectedMember,
-  type MemberFacts,
-  newPad,
-  newRobot,
-  newZone,
-  type PadFacts,
-  type RobotFacts,
-  type ZoneFacts,
-} from './facts.ts';
+
+import type { EventRecord } from '../../../src/runtime/trace.ts';
+import type { MemberState } from '../telemetry.ts';
+import { type ExpectedMember, type Member, type MemberFacts, PadFacts, RobotFacts, ZoneFacts } from './facts.ts';
 import { Names } from './names.ts';
 import { StayRecords } from './stay-records.ts';
 
@@ -27,6 +20,27 @@ export interface RegistryOptions {
   /** The display names in the swarm file. */
   readonly names?: readonly (readonly [id: string, name: string])[];
   readonly deleted?: readonly string[];
+}
+
+/** What the modules that own the facts need to apply a member's event. */
+export interface EventArrival<Sender extends Member = Member> {
+  readonly registry: Registry;
+  readonly member: Sender;
+  readonly event: EventRecord;
+  readonly atMs: number;
+}
+
+/** Likewise for a state. */
+export interface StateArrival<Sender extends Member = Member>
+  extends Omit<EventArrival<Sender>, 'event'> {
+  readonly state: MemberState;
+  readonly retained: boolean;
+}
+
+export function isOfRobot<Arrival extends { readonly member: Member }>(
+  arrival: Arrival,
+): arrival is Arrival & { readonly member: RobotFacts } {
+  return arrival.member.kind === 'robots';
 }
 
 export class Registry {
@@ -56,15 +70,15 @@ export class Registry {
     }
   }
 
-  find(kind: MemberKind, id: string): RobotFacts | PadFacts | null {
-    return (kind === 'robots' ? this.robots.get(id) : this.pads.get(id)) ?? null;
+  membersIn(zone: string | null): Iterable<Member> {
+    return (zone !== null && this.zones.get(zone)?.members) || [];
   }
 
   /** Finds or creates a robot's record. Null if there are too many. */
   robot(id: string, listed?: ExpectedMember): RobotFacts | null {
     const known = this.robots.get(id);
     if (known || this.robots.size >= MAX_OF_A_KIND) return known ?? null;
-    const robot = newRobot(id, listed);
+    const robot = new RobotFacts(id, listed);
     this.robots.set(id, robot);
     this.touch(robot);
     return robot;
@@ -73,7 +87,7 @@ export class Registry {
   pad(id: string, listed?: ExpectedMember): PadFacts | null {
     const known = this.pads.get(id);
     if (known || this.pads.size >= MAX_OF_A_KIND) return known ?? null;
-    const pad = newPad(id, listed);
+    const pad = new PadFacts(id, listed);
     this.pads.set(id, pad);
     this.touch(pad);
     return pad;
@@ -89,9 +103,9 @@ export class Registry {
     if (zone) this.dirtyZones.add(zone);
   }
 
-  moveTo(member: RobotFacts | PadFacts, id: string): void {
+  moveTo(member: Member, id: string): void {
     if (member.zone === id) return;
-    const zone = this.zones.get(id) ?? (this.zones.size < MAX_ZONES ? newZone(id) : null);
+    const zone = this.zones.get(id) ?? (this.zones.size < MAX_ZONES ? new ZoneFacts(id) : null);
     if (!zone) return;
     this.leaveZone(member);
     this.zones.set(id, zone);
@@ -102,7 +116,7 @@ export class Registry {
     this.touch(member);
   }
 
-  forget(member: RobotFacts | PadFacts): void {
+  forget(member: Member): void {
     this.leaveZone(member);
     this.names.take(member.id, null);
     this.touch(member);
@@ -110,7 +124,7 @@ export class Registry {
     if (member.kind === 'pads') this.dirtyPads.delete(member);
   }
 
-  private leaveZone(member: RobotFacts | PadFacts): void {
+  private leaveZone(member: Member): void {
     const zone = member.zone === null ? undefined : this.zones.get(member.zone);
     member.zone = null;
     if (!zone) return;
@@ -125,7 +139,7 @@ export class Registry {
 }
 
 /** Marks a member's pads dirty, since their queues and occupants derive from its reports. */
-export function markPadsDirty(registry: Registry, member: RobotFacts | PadFacts): void {
+export function markPadsDirty(registry: Registry, member: Member): void {
   if (member.kind === 'pads') {
     registry.dirtyPads.add(member);
     return;

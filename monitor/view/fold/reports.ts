@@ -1,12 +1,13 @@
 /** Keeps what each member has last reported about itself, in a state or an event. */
 
+import { sum } from '../../../src/common/sum.ts';
 import { PROGRAM_CODES } from '../../../src/runtime/software.ts';
 import type { EventRecord } from '../../../src/runtime/trace.ts';
 import type { MemberState, ReportedPhase } from '../telemetry.ts';
-import type { MemberFacts, PadFacts, RobotFacts } from './facts.ts';
+import type { Member, MemberFacts, PadFacts, RobotFacts } from './facts.ts';
 import { type CounterIncrease, increaseOf } from './frames.ts';
 import { mayPrecede } from './message-order.ts';
-import type { Registry } from './registry.ts';
+import type { EventArrival, Registry, StateArrival } from './registry.ts';
 import { takeWaitReport } from './waiting.ts';
 import { isAsking } from './waits.ts';
 
@@ -17,12 +18,7 @@ const MAX_HEARING = 600;
 
 const JITTER_MS = 1000;
 
-export function takeCommon(
-  registry: Registry,
-  member: MemberFacts,
-  state: MemberState,
-  atMs: number | null,
-) {
+export function takeCommon({ registry, member, state, retained, atMs }: StateArrival): void {
   const { boot = null, standing = null, fault = null, via = null } = state;
   const { leader = null, epoch = null, at = member.at, health, links = null } = state;
   Object.assign(member, { boot, standing, fault, via, at, links });
@@ -38,7 +34,7 @@ export function takeCommon(
     roundTripMs: health?.roundTripMs ?? null,
     tokenAgeMs: health?.tokenAgeMs ?? {},
   };
-  setLeader(registry, member, leader, epoch, atMs);
+  setLeader(registry, member, leader, epoch, retained ? null : atMs);
 }
 
 /** `atMs` is null for a retained state. */
@@ -59,19 +55,16 @@ export function setLeader(
   registry.markZoneDirty(member);
 }
 
-export function takeFrames(
-  member: MemberFacts,
-  { frames }: MemberState,
-  retained: boolean,
-  atMs: number,
-): CounterIncrease | null {
+export function takeFrames(arrival: StateArrival): CounterIncrease | null {
+  const { member, state, retained, atMs } = arrival;
+  const { frames } = state;
   if (!frames) return null;
   const growth = retained ? null : increaseOf(member.frames, frames);
   member.frames = frames;
-  const sum = (counts: Readonly<Record<string, number>> | undefined) =>
-    counts ? Object.values(counts).reduce((total, count) => total + count, 0) : null;
+  const total = (counts?: Readonly<Record<string, number>>) =>
+    counts ? sum(Object.values(counts)) : null;
   const { sent, heard, dropped = {} } = frames;
-  member.health = { ...member.health, sent: sum(sent), heard: sum(heard), dropped };
+  member.health = { ...member.health, sent: total(sent), heard: total(heard), dropped };
   if (growth && growth.misfits + growth.taken > 0) {
     const { misfits, taken } = growth;
     member.hearing.push({ atMs, misfits, taken });
@@ -87,13 +80,8 @@ export function takePad(pad: PadFacts, state: MemberState, atMs: number | null):
   Object.assign(pad, { phase, power, contact, waking });
 }
 
-export function takeRobot(
-  robot: RobotFacts,
-  state: MemberState,
-  mono: number | null,
-  retained: boolean,
-  atMs: number,
-): void {
+export function takeRobot(arrival: StateArrival<RobotFacts>): void {
+  const { member: robot, state, retained, atMs } = arrival;
   const { phase = null, battery = null, place = null, charging = null, held = false } = state;
   Object.assign(robot, { place, charging, held, standby: state.standby ?? false });
   if (robot.parkedBy && !state.parkedBy) robot.resumedAtMs = atMs;
@@ -104,12 +92,12 @@ export function takeRobot(
   robot.batteryFacts = state.batteryFacts ?? undefined;
   robot.working = state.working ?? false;
   robot.requests = state.requests ?? undefined;
-  takeAvailability(robot, state, retained, atMs);
-  takeAdmissions(robot, state, retained, atMs);
+  takeAvailability(arrival);
+  takeAdmissions(arrival);
   const waiting = state.waiting ?? null;
   // The age of a retained countdown is unknown.
   takeWaitReport(robot, waiting && retained ? { ...waiting, secondsLeft: null } : waiting, atMs);
-  if (!retained && isOlder(robot, mono, atMs)) return;
+  if (!retained && isOlder(robot, state.mono ?? null, atMs)) return;
   // A parked robot gives its reason only in the `body` event.
   if (phase !== 'parked' || robot.phase !== 'parked') robot.restReason = state.restReason;
   robot.battery = battery;
@@ -118,12 +106,9 @@ export function takeRobot(
 }
 
 /** Only a live state reveals how wrong the member's clock is. Its delay must not move the time. */
-function takeAdmissions(
-  robot: RobotFacts,
-  { admittedAtMs = {}, t }: MemberState,
-  retained: boolean,
-  nowMs: number,
-): void {
+function takeAdmissions(arrival: StateArrival<RobotFacts>): void {
+  const { member: robot, state, retained, atMs: nowMs } = arrival;
+  const { admittedAtMs = {}, t } = state;
   const errorMs = retained || t === undefined ? 0 : nowMs - t;
   const times = Object.entries(admittedAtMs).map(([pad, reportedMs]) => {
     const atMs = Math.round(Math.min(nowMs, reportedMs + errorMs));
@@ -134,12 +119,8 @@ function takeAdmissions(
 }
 
 /** The age of a retained countdown is unknown, and a repeated one must not restart. */
-function takeAvailability(
-  robot: RobotFacts,
-  state: MemberState,
-  retained: boolean,
-  nowMs: number,
-): void {
+function takeAvailability(arrival: StateArrival<RobotFacts>): void {
+  const { member: robot, state, retained, atMs: nowMs } = arrival;
   const reason = state.unavailableReason ?? null;
   const seconds = retained ? undefined : (state.availableInSeconds ?? state.availableForSeconds);
   if (state.available === undefined) robot.availability = undefined;
@@ -172,12 +153,9 @@ function setPhase(
   robot.phaseSeenAtMs = atMs;
 }
 
-export function takeBodyReport(
-  robot: RobotFacts,
-  phase: ReportedPhase,
-  { battery, mono, restReason }: EventRecord,
-  atMs: number,
-): void {
+export function takeBodyReport(arrival: EventArrival<RobotFacts>, phase: ReportedPhase): void {
+  const { member: robot, event, atMs } = arrival;
+  const { battery, mono, restReason } = event;
   setPhase(robot, phase, atMs);
   robot.phaseMono = mono;
   if (battery !== undefined) robot.battery = battery;
@@ -189,15 +167,11 @@ export function takeExitReason(robot: RobotFacts, { reason }: EventRecord): void
   robot.isRestarting = reason === 'restart';
 }
 
-export function takeBootOrStop(
-  registry: Registry,
-  member: RobotFacts | PadFacts,
-  { event, boot }: EventRecord,
-): void {
-  member.boot = boot;
+export function takeBootOrStop({ registry, member, event }: EventArrival): void {
+  member.boot = event.boot;
   setLeader(registry, member, null, 0, null);
   if (member.kind === 'pads') return;
-  if (event === 'boot') noteNewBoot(member);
+  if (event.event === 'boot') noteNewBoot(member);
   else member.phaseMono = null;
 }
 
@@ -207,18 +181,13 @@ export function noteNewBoot(robot: RobotFacts): void {
 }
 
 /** An offline member neither leads nor powers a pad. */
-export function endClaims(member: RobotFacts | PadFacts): void {
+export function endClaims(member: Member): void {
   if (member.kind === 'pads') member.waking = false;
   member.leadsSinceMs = null;
 }
 
 /** Call after the state's alarms have been taken. */
-export function takeSoftware(
-  member: MemberFacts,
-  state: MemberState,
-  retained: boolean,
-  nowMs: number,
-): void {
+export function takeSoftware({ member, state, retained, atMs: nowMs }: StateArrival): void {
   const { software, programError: reported, via, t = nowMs } = state;
   member.software = software ?? null;
   // Gateways report an error only while it lasts.

@@ -1,15 +1,8 @@
 /** Recomputes the derived values of the pads and zones that are marked dirty. */
+
 import { isPassive } from '../guards.ts';
 import type { OccupantView } from '../view.ts';
-import {
-  compareFences,
-  isDown,
-  isLive,
-  isUp,
-  type MemberFacts,
-  type PadFacts,
-  type ZoneFacts,
-} from './facts.ts';
+import { isSameFence, type MemberFacts, type PadFacts, type ZoneFacts } from './facts.ts';
 import { forgetCleared, settleLeftBehind } from './left-behind.ts';
 import { settleMembership } from './membership.ts';
 import { settleQueue } from './queues.ts';
@@ -52,7 +45,7 @@ function settleDeputies(registry: Registry, { members, leader }: ZoneFacts): voi
     if (pad.kind !== 'pads' || !isPassive(pad)) continue;
     const guards = (robot: MemberFacts): boolean =>
       robot.member &&
-      isUp(robot) &&
+      robot.isUp &&
       robot.pads.some((one) => one.pad === pad.id && one.lease !== undefined);
     const deputy = leader === null ? ([...members].find(guards)?.id ?? null) : null;
     if (deputy !== pad.deputy) registry.touch(pad);
@@ -63,8 +56,7 @@ function settleDeputies(registry: Registry, { members, leader }: ZoneFacts): voi
 function isSameOccupant(one: OccupantView | null, other: OccupantView | null): boolean {
   if (one === null || other === null) return one === other;
   if (one.robot !== other.robot || one.sinceMs !== other.sinceMs) return false;
-  if (one.fence === null || other.fence === null) return one.fence === other.fence;
-  return compareFences(one.fence, other.fence) === 0;
+  return isSameFence(one.fence, other.fence);
 }
 
 /**
@@ -75,13 +67,13 @@ function isSameOccupant(one: OccupantView | null, other: OccupantView | null): b
  */
 function settleZone(registry: Registry, zone: ZoneFacts, nowMs: number): boolean {
   const members = [...zone.members];
-  const live = members.filter((member) => isLive(member));
+  const live = members.filter((member) => member.isLive);
   const isBelieved = (member: MemberFacts) => isCredible(registry, member);
   const claim = highestClaim(live, isBelieved) ?? highestClaim(members, isBelieved);
   const leader = claim?.leader ?? null;
   // The epoch outlives its leader.
   const epoch = (claim ?? highestClaim(live, () => true))?.epoch ?? zone.epoch;
-  const online = members.filter(isUp).length;
+  const online = members.filter((one) => one.isUp).length;
   if (leader === zone.leader && epoch === zone.epoch && online === zone.online) return false;
   if (leader !== zone.leader || epoch !== zone.epoch)
     zone.leaderSinceMs = leader === null || live.length === 0 ? null : nowMs;
@@ -91,9 +83,9 @@ function settleZone(registry: Registry, zone: ZoneFacts, nowMs: number): boolean
 
 /** A member remembers a leader until it hears another, so the named robot's own report decides. */
 function isCredible(registry: Registry, witness: MemberFacts): boolean {
-  if (witness.leader === null || isDown(witness) || witness.doubt !== null) return false;
+  if (witness.leader === null || witness.isDown || witness.doubt !== null) return false;
   const named = registry.robots.get(witness.leader);
-  if (named && (isDown(named) || !named.member)) return false;
+  if (named && (named.isDown || !named.member)) return false;
   // Robots notice that their leader is gone, but a pad does not.
   if (!named || named.epoch === null || named.doubt !== null) return witness.kind === 'robots';
   if (named.leader === named.id && named.epoch === witness.epoch) return true;

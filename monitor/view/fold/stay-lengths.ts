@@ -5,9 +5,8 @@
 
 import { SETTLE_MS } from '../../../src/roles/charging/index.ts';
 import { MIN_REAL_VISIT_SETTLES } from '../../../src/roles/index.ts';
-import type { MemberState } from '../telemetry.ts';
 import type { PadFacts, ReportedStay, RobotFacts } from './facts.ts';
-import type { Registry } from './registry.ts';
+import type { Registry, StateArrival } from './registry.ts';
 
 const MAX_STAYS = 16;
 const MIN_REAL_STAY_MS = MIN_REAL_VISIT_SETTLES * SETTLE_MS;
@@ -35,11 +34,8 @@ export function lengthsFor(pad: PadFacts, robot: RobotFacts | undefined): number
 }
 
 /** Call before the state is applied to the robot. */
-export function dropOutdatedLengths(
-  registry: Registry,
-  robot: RobotFacts,
-  state: MemberState,
-): void {
+export function dropOutdatedLengths(arrival: StateArrival<RobotFacts>): void {
+  const { registry, member: robot, state } = arrival;
   const hasForgotten = (['runSeconds', 'chargeSeconds'] as const).some(
     (time) => robot[time] !== undefined && state[time] === undefined,
   );

@@ -12,13 +12,7 @@ import type { EventRecord } from '../../../src/runtime/trace.ts';
 import { isStrandedAtPad } from '../members.ts';
 import type { StayRecord } from '../records.ts';
 import type { PadReport, ReportedPhase } from '../telemetry.ts';
-import {
-  type FencePair,
-  isSameFence,
-  isUnconfirmed,
-  type PadFacts,
-  type RobotFacts,
-} from './facts.ts';
+import { type FencePair, isSameFence, type PadFacts, type RobotFacts } from './facts.ts';
 
 type Mutable<Fields> = { -readonly [Key in keyof Fields]: Fields[Key] };
 
@@ -173,7 +167,7 @@ export class StayRecords {
   settle(robot: RobotFacts, nowMs: number): void {
     for (const stay of this.robots.get(robot)?.latest.values() ?? []) {
       if (!isOpen(stay) || robot.stay?.pad === stay.pad) continue;
-      if (isUnconfirmed(robot) || !isLeased(stay, nowMs)) this.update(stay, { progress: 'lost' });
+      if (robot.isUnconfirmed || !isLeased(stay, nowMs)) this.update(stay, { progress: 'lost' });
     }
   }
 

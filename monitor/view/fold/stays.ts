@@ -6,23 +6,11 @@
  * so states are used too, although a state may be older than an event that arrived before it.
  */
 
-import type { EventRecord } from '../../../src/runtime/trace.ts';
 import { isPassive } from '../guards.ts';
 import { isAtPadPhase, isOffPadPhase, isStrandedAtPad } from '../members.ts';
-import {
-  compareFences,
-  type FencePair,
-  isAcknowledged,
-  isDown,
-  isLive,
-  isSameFence,
-  type MemberFacts,
-  type PadFacts,
-  type ReportedStay,
-  type RobotFacts,
-} from './facts.ts';
+import { compareFences, type FencePair, isSameFence, type MemberFacts, type PadFacts, type ReportedStay, type RobotFacts } from './facts.ts';
 import { mayPrecede } from './message-order.ts';
-import type { Registry } from './registry.ts';
+import type { EventArrival, Registry, StateArrival } from './registry.ts';
 import { recordLength } from './stay-lengths.ts';
 import { alarmOf } from './take-alarms.ts';
 import { isGuard, setGrant } from './token.ts';
@@ -37,13 +25,8 @@ const LONG_LEASE_MS = 10_000;
 const STILL_THERE: ReadonlySet<unknown> = new Set(['lease-over', 'stopped']);
 
 /** Takes an `enter` or a `renew` event. Returns whether it is a new admission. */
-export function stayByLease(
-  registry: Registry,
-  robot: RobotFacts,
-  pad: PadFacts,
-  event: EventRecord,
-  atMs: number,
-): boolean {
+export function stayByLease(arrival: EventArrival<RobotFacts>, pad: PadFacts): boolean {
+  const { registry, member: robot, event, atMs } = arrival;
   const leaseMs = typeof event.until === 'number' ? Math.max(0, event.until - event.mono) : 0;
   const untilMs = typeof event.until === 'number' ? atMs + leaseMs : null;
   const fence = event.fence ?? null;
@@ -67,13 +50,8 @@ export function countEntry(robot: RobotFacts, pad: PadFacts): void {
   pad.entries += 1;
 }
 
-export function stayByExit(
-  registry: Registry,
-  robot: RobotFacts,
-  pad: PadFacts,
-  event: EventRecord,
-  atMs: number,
-): void {
+export function stayByExit(arrival: EventArrival<RobotFacts>, pad: PadFacts): void {
+  const { registry, member: robot, event, atMs } = arrival;
   detectOverlap(registry, pad, atMs);
   pad.released = event.fence ?? pad.released;
   if (robot.stay?.pad === pad.id) endStay(registry, robot, atMs);
@@ -84,13 +62,8 @@ export function stayByExit(
   }
 }
 
-export function takeRelease(
-  registry: Registry,
-  pad: PadFacts,
-  acceptor: RobotFacts | PadFacts,
-  event: EventRecord,
-  atMs: number,
-): void {
+export function takeRelease(arrival: EventArrival, pad: PadFacts): void {
+  const { registry, member: acceptor, event, atMs } = arrival;
   if (pad.grants.get(acceptor.id) === event.robot) setGrant(registry, pad, acceptor.id, null);
   const fence = event.fence ?? null;
   if (acceptor.id === pad.id) pad.released = fence;
@@ -145,8 +118,8 @@ export function noteElsewhere(registry: Registry, robot: RobotFacts): void {
 
 /** A robot has driven through the corridor, so one that went down in it is no longer there. */
 function notePassage(registry: Registry, corridor: PadFacts): void {
-  for (const member of registry.zones.get(corridor.zone ?? '')?.members ?? []) {
-    if (member.kind !== 'robots' || !isDown(member) || !member.corridors.delete(corridor.id))
+  for (const member of registry.membersIn(corridor.zone)) {
+    if (member.kind !== 'robots' || !member.isDown || !member.corridors.delete(corridor.id))
       continue;
     if (member.lastPad === corridor.id) member.isDisplaced = true;
     registry.dirtyPads.add(corridor);
@@ -173,14 +146,13 @@ export function lastOccupantOf(
 
 /** Robots that went down on the pad and may still be there. */
 export function lostOn(registry: Registry, { lastOn, occupant, corridor }: PadFacts): string[] {
-  const down = [...lastOn].flatMap((id) => registry.robots.get(id) ?? []).filter(isDown);
+  const down = [...lastOn]
+    .flatMap((id) => registry.robots.get(id) ?? [])
+    .filter((one) => one.isDown);
   const next = occupant && !corridor ? registry.robots.get(occupant.robot) : undefined;
   // Two robots cannot be on the same contacts.
-  if (next?.phase === 'charging' && isLive(next))
-    for (const robot of down) robot.isDisplaced = true;
-  const lost = down.filter(
-    (robot) => !robot.isDisplaced && !robot.isGone && !isAcknowledged(robot),
-  );
+  if (next?.phase === 'charging' && next.isLive) for (const robot of down) robot.isDisplaced = true;
+  const lost = down.filter((robot) => !robot.isDisplaced && !robot.isGone && !robot.isAcknowledged);
   return lost.map(({ id }) => id).sort();
 }
 
@@ -198,13 +170,10 @@ export function endStay(registry: Registry, robot: RobotFacts, endMs: number | n
 }
 
 /** Updates a robot's stay from a live state, in case events were lost. */
-export function stayByState(
-  registry: Registry,
-  robot: RobotFacts,
-  mono: number | null,
-  atMs: number,
-): void {
+export function stayByState(arrival: StateArrival<RobotFacts>): void {
+  const { registry, member: robot, state, atMs } = arrival;
   const { phase, stay } = robot;
+  const mono = state.mono ?? null;
   // The phase is ignored in a state that closely follows an event, and the next state may be far off.
   const hasLeft = phase === 'leaving' && robot.place === 'away';
   if (isElsewhere(robot) || hasLeft) {
@@ -222,7 +191,7 @@ export function stayByState(
   const standsBy = isIdle && robot.stay && registry.pads.get(robot.stay.pad);
   if (standsBy) recordLength(standsBy, robot, robot.stay!, atMs);
   const own = stay || hasLeft ? null : padsByState(robot)[0];
-  const pad = own ? registry.pads.get(own.pad) : undefined;
+  const pad = own && registry.pads.get(own.pad);
   if (!own || !pad) return;
   beginStay(registry, robot, pad, {
     pad: pad.id,
@@ -277,15 +246,15 @@ function padsByState(robot: RobotFacts) {
 
 /** The robot that the acceptors have admitted, or null. Undefined if their grants are unknown. */
 export function admitted(registry: Registry, pad: PadFacts): string | null | undefined {
-  if (!isPassive(pad)) return isLive(pad) ? pad.grants.get(pad.id) : undefined;
+  if (!isPassive(pad)) return pad.isLive ? pad.grants.get(pad.id) : undefined;
   const counts = new Map<string, number>();
   let voters = 0;
-  for (const member of (pad.zone !== null && registry.zones.get(pad.zone)?.members) || []) {
+  for (const member of registry.membersIn(pad.zone)) {
     if (member.kind !== 'robots') continue;
     voters += 1;
     const robot = pad.grants.get(member.id) ?? null;
     // An offline acceptor's grant is unknown. A restart does not forget a lease.
-    if (robot !== null && isLive(member)) counts.set(robot, (counts.get(robot) ?? 0) + 1);
+    if (robot !== null && member.isLive) counts.set(robot, (counts.get(robot) ?? 0) + 1);
   }
   if (voters === 0) return undefined;
   for (const [robot, count] of counts) if (count * 2 > voters) return robot;
@@ -337,7 +306,7 @@ function isOver(
   if (untilMs !== null && nowMs <= untilMs + slackMs) return false;
   if (lease === robot.id) return false;
   // The robot's last report may be old, whereas the pad's is current.
-  if (lease !== undefined || !isLive(robot)) return true;
+  if (lease !== undefined || !robot.isLive) return true;
   if (robot.phase === null || isElsewhere(robot)) return true;
   // Renewal events can be lost, but hardly all of them for a whole lease.
   return untilMs !== null && nowMs > untilMs + Math.max(slackMs, leaseMs);
@@ -350,7 +319,7 @@ function isHigher(one: FencePair | null, other: FencePair | null): boolean {
 /** An admitted robot has not arrived yet or has already left. The acceptor learns of it later. */
 function isGone(registry: Registry, id: string): boolean {
   const robot = registry.robots.get(id);
-  return robot !== undefined && isLive(robot) && isElsewhere(robot);
+  return !!robot?.isLive && isElsewhere(robot);
 }
 
 /** Tracks how long two robots have both claimed the pad. */

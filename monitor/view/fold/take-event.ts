@@ -3,24 +3,15 @@
  * states correct that (take-state.ts).
  */
 
-import type { EventRecord } from '../../../src/runtime/trace.ts';
 import type { Measurement } from '../telemetry.ts';
 import { isSameFence, type PadFacts, type RobotFacts } from './facts.ts';
 import { isNewCard, noteMaintenance, UPDATE_REASON } from './maintenance-steps.ts';
 import { isLate } from './message-order.ts';
 import { noteEventArrival } from './presence.ts';
-import { markPadsDirty, type Registry } from './registry.ts';
+import { type EventArrival, isOfRobot, markPadsDirty } from './registry.ts';
 import { setLeader, takeBodyReport, takeBootOrStop, takeExitReason } from './reports.ts';
 import { dropLengths } from './stay-lengths.ts';
-import {
-  countEntry,
-  endStay,
-  isElsewhere,
-  noteElsewhere,
-  stayByExit,
-  stayByLease,
-  takeRelease,
-} from './stays.ts';
+import { countEntry, endStay, isElsewhere, noteElsewhere, stayByExit, stayByLease, takeRelease } from './stays.ts';
 import { dropAlarms, takeAlarmEvent } from './take-alarms.ts';
 import { applyTokenReport, setGrant } from './token.ts';
 import { noteAdmission, noteRequest } from './visits.ts';
@@ -28,22 +19,21 @@ import { takeWaitReport } from './waiting.ts';
 import { beginRequest, endRequest, endRequestByPhase, finishWait, isAsking } from './waits.ts';
 
 /** Returns the wait or the stay that the event has ended. */
-export function takeEvent(
-  registry: Registry,
-  member: RobotFacts | PadFacts,
-  event: EventRecord,
-  atMs: number,
-): Measurement | null {
-  noteEventArrival(registry, member, event, atMs);
+export function takeEvent(arrival: EventArrival): Measurement | null {
+  const { registry, member, event, atMs } = arrival;
+  noteEventArrival(arrival);
   const pad = typeof event.pad === 'string' ? registry.pad(event.pad) : null;
   if (pad && pad.zone === null && member.zone !== null) registry.moveTo(pad, member.zone);
   if (member.kind === 'robots') registry.stayRecords.takeEvent(member, pad, event, atMs);
-  if (isLate(member, event) && !stillApplies(member, pad, event))
-    return countLate(member, pad, event);
+  if (isLate(member, event) && !stillApplies(arrival, pad)) {
+    if (member.kind === 'robots' && pad && event.event === 'enter' && !event.resumed)
+      countEntry(member, pad);
+    return null;
+  }
   switch (event.event) {
     case 'boot':
     case 'stop':
-      restart(registry, member, event, atMs);
+      restart(arrival);
       if (member.stopped === UPDATE_REASON) noteMaintenance(registry, member, atMs);
       break;
     case 'alarm': {
@@ -62,24 +52,20 @@ export function takeEvent(
       if (pad && typeof event.robot === 'string') setGrant(registry, pad, member.id, event.robot);
       break;
     case 'release':
-      if (pad) takeRelease(registry, pad, member, event, atMs);
+      if (pad) takeRelease(arrival, pad);
       break;
     case 'token':
     case 'mint':
-      if (pad) takeToken(registry, pad, member, event, atMs);
+      if (pad) takeToken(arrival, pad);
       break;
     default:
-      if (member.kind === 'robots') return takeRobotEvent(registry, member, pad, event, atMs);
+      if (isOfRobot(arrival)) return takeRobotEvent(arrival, pad);
   }
   return null;
 }
 
 /** Whether a late event adds to what the newer state has shown. No state may show an alarm or a stop. */
-function stillApplies(
-  member: RobotFacts | PadFacts,
-  pad: PadFacts | null,
-  event: EventRecord,
-): boolean {
+function stillApplies({ member, event }: EventArrival, pad: PadFacts | null): boolean {
   if (event.event === 'alarm' || event.event === 'stop') return true;
   if (member.kind === 'pads' || pad === null) return false;
   if (event.event === 'request') return isAsking(member) && member.ask === null;
@@ -89,59 +75,42 @@ function stillApplies(
   return isThisStay && (event.event === 'enter' || event.event === 'renew');
 }
 
-function countLate(member: RobotFacts | PadFacts, pad: PadFacts | null, event: EventRecord): null {
-  if (member.kind === 'robots' && pad && event.event === 'enter' && !event.resumed)
-    countEntry(member, pad);
-  return null;
-}
-
 function takeRobotEvent(
-  registry: Registry,
-  robot: RobotFacts,
+  arrival: EventArrival<RobotFacts>,
   pad: PadFacts | null,
-  event: EventRecord,
-  atMs: number,
 ): Measurement | null {
+  const { member: robot, event } = arrival;
   switch (event.event) {
     case 'body':
-      takeBody(registry, robot, event, atMs);
+      takeBody(arrival);
       break;
     case 'request':
       if (!pad) break;
       noteRequest(robot, pad);
-      beginRequest(registry, robot, pad, event, atMs);
+      beginRequest(arrival, pad);
       break;
     case 'enter':
     case 'renew':
-      if (pad) return takeStay(registry, robot, pad, event, atMs);
+      if (pad) return takeStay(arrival, pad);
       break;
     case 'exit':
       takeExitReason(robot, event);
-      if (pad && !robot.isRestarting) return takeExit(registry, robot, pad, event, atMs);
+      if (pad && !robot.isRestarting) return takeExit(arrival, pad);
       break;
   }
   return null;
 }
 
-function takeExit(
-  registry: Registry,
-  robot: RobotFacts,
-  pad: PadFacts,
-  event: EventRecord,
-  atMs: number,
-): Measurement {
-  stayByExit(registry, robot, pad, event, atMs);
+function takeExit(arrival: EventArrival<RobotFacts>, pad: PadFacts): Measurement {
+  const { registry, member: robot, event, atMs } = arrival;
+  stayByExit(arrival, pad);
   const lengthMs = registry.stayRecords.lengthAt(robot, pad, event, atMs);
   return { of: 'stay', robot: robot.id, pad: pad.id, isCorridor: pad.corridor, lengthMs };
 }
 
-function restart(
-  registry: Registry,
-  member: RobotFacts | PadFacts,
-  event: EventRecord,
-  atMs: number,
-): void {
-  takeBootOrStop(registry, member, event);
+function restart(arrival: EventArrival): void {
+  const { registry, member, atMs } = arrival;
+  takeBootOrStop(arrival);
   dropAlarms(member, ({ from }) => from === 'event');
   if (member.kind === 'pads') return;
   takeWaitReport(member, null, atMs);
@@ -151,9 +120,10 @@ function restart(
   markPadsDirty(registry, member);
 }
 
-function takeBody(registry: Registry, robot: RobotFacts, event: EventRecord, atMs: number): void {
+function takeBody(arrival: EventArrival<RobotFacts>): void {
+  const { registry, member: robot, event, atMs } = arrival;
   if (typeof event.phase !== 'string') return;
-  takeBodyReport(robot, event.phase, event, atMs);
+  takeBodyReport(arrival, event.phase);
   if (event.mono >= (robot.ask?.mono ?? 0)) endRequestByPhase(registry, robot, event.mono);
   // The `exit` was lost.
   if (isElsewhere(robot) && event.mono > (robot.stay?.mono ?? event.mono))
@@ -163,36 +133,19 @@ function takeBody(registry: Registry, robot: RobotFacts, event: EventRecord, atM
   markPadsDirty(registry, robot);
 }
 
-function takeStay(
-  registry: Registry,
-  robot: RobotFacts,
-  pad: PadFacts,
-  event: EventRecord,
-  atMs: number,
-): Measurement | null {
-  if (!stayByLease(registry, robot, pad, event, atMs)) return null;
-  const { fence = null } = event;
-  const lengthMs = finishWait(registry, robot, pad, atMs);
+function takeStay(arrival: EventArrival<RobotFacts>, pad: PadFacts): Measurement | null {
+  const { registry, member: robot, event, atMs } = arrival;
+  if (!stayByLease(arrival, pad)) return null;
+  const { fence } = event;
+  const lengthMs = finishWait(arrival, pad);
   registry.stayRecords.noteWait(robot, pad, lengthMs);
   noteAdmission(robot, atMs);
-  if (fence)
-    applyTokenReport(
-      registry,
-      pad,
-      robot,
-      { fence, holder: robot.id, queue: pad.token?.queue ?? [] },
-      atMs,
-    );
+  const report = fence && { fence, holder: robot.id, queue: pad.token?.queue ?? [] };
+  if (report) applyTokenReport(registry, pad, robot, report, atMs);
   return { of: 'wait', robot: robot.id, pad: pad.id, isCorridor: pad.corridor, lengthMs };
 }
 
-function takeToken(
-  registry: Registry,
-  pad: PadFacts,
-  member: RobotFacts | PadFacts,
-  event: EventRecord,
-  atMs: number,
-): void {
+function takeToken({ registry, member, event, atMs }: EventArrival, pad: PadFacts): void {
   const fence = event.fence ?? null;
   if (!fence) return;
   // A controller never holds the token that it issues.

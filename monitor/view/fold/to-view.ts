@@ -2,16 +2,7 @@
 import { noteOf } from '../../../src/runtime/logbook-text.ts';
 import { type NameOf, withNames } from '../members.ts';
 import type { MemberView, PadView, RobotView, ZoneView } from '../view.ts';
-import {
-  isAcknowledged,
-  isDown,
-  isUnconfirmed,
-  isUp,
-  type MemberFacts,
-  type PadFacts,
-  type RobotFacts,
-  type ZoneFacts,
-} from './facts.ts';
+import type { MemberFacts, PadFacts, RobotFacts, ZoneFacts } from './facts.ts';
 import { wasHeard } from './presence.ts';
 import { LEFT_ON_PAD } from './take-alarms.ts';
 import { isAsking } from './waits.ts';
@@ -32,9 +23,9 @@ function toMemberView(member: MemberFacts, nameOf: NameOf): MemberView {
       ...(pad !== undefined && { pad }),
     }));
   const [first] = alarms;
-  const hasNoData = online !== false && wasHeard(member) && isUnconfirmed(member);
+  const hasNoData = online !== false && wasHeard(member) && member.isUnconfirmed;
   const unknown = member.isBehindGateway ? 'gateway' : hasNoData && 'no-data';
-  const recentAtMs = isUp(member) ? member.recentAtMs : null;
+  const recentAtMs = member.isUp ? member.recentAtMs : null;
   return {
     id,
     ...(nameOf(id) !== id && { name: nameOf(id) }),
@@ -44,7 +35,7 @@ function toMemberView(member: MemberFacts, nameOf: NameOf): MemberView {
     onlineSinceMs,
     heardAtMs: recentAtMs === null ? heardAtMs : Math.max(heardAtMs ?? 0, recentAtMs),
     stale: (stale && recentAtMs === null) || Boolean(unknown),
-    looked: isDown(member) && isAcknowledged(member),
+    looked: member.isDown && member.isAcknowledged,
     at,
     boot,
     standing,
@@ -83,7 +74,7 @@ export function toRobotView(robot: RobotFacts, nameOf: NameOf): RobotView {
     ...(robot.runSeconds !== undefined && { runSeconds: robot.runSeconds }),
     ...(robot.chargeSeconds !== undefined && { chargeSeconds: robot.chargeSeconds }),
     ...(robot.batteryFacts && { batteryFacts: robot.batteryFacts }),
-    ...(robot.chargeEnd && !isDown(robot) && { chargeEndsAtMs: robot.chargeEnd.atMs }),
+    ...(robot.chargeEnd && !robot.isDown && { chargeEndsAtMs: robot.chargeEnd.atMs }),
     ...availabilityView(robot),
     ...(robot.requests && { requests: robot.requests }),
     ...(robot.working && isAsking(robot) && { working: true }),
@@ -97,7 +88,7 @@ export function toRobotView(robot: RobotFacts, nameOf: NameOf): RobotView {
 
 function availabilityView(robot: RobotFacts): Partial<RobotView> {
   if (!robot.availability) return {};
-  if (isDown(robot)) return { available: false, unavailableReason: 'offline' };
+  if (robot.isDown) return { available: false, unavailableReason: 'offline' };
   const { reason, seconds, untilMs } = robot.availability;
   return {
     available: reason === null,
@@ -131,20 +122,8 @@ export function toPadView(pad: PadFacts, nameOf: NameOf): PadView {
   };
 }
 
-export function toZoneView({
-  id,
-  leader,
-  epoch,
-  leaderSinceMs,
-  online,
-  members,
-}: ZoneFacts): ZoneView {
-  return {
-    id,
-    leader,
-    epoch,
-    leaderSinceMs,
-    online,
-    members: [...members].filter(({ isGone }) => !isGone).length,
-  };
+export function toZoneView(zone: ZoneFacts): ZoneView {
+  const { id, leader, epoch, leaderSinceMs, online } = zone;
+  const members = [...zone.members].filter(({ isGone }) => !isGone).length;
+  return { id, leader, epoch, leaderSinceMs, online, members };
 }

@@ -5,30 +5,20 @@
  * then the first reporter's. If the current reporter goes back to a lower fence (a new swarm counts
  * from one), the token is recomputed from all members' reports.
  */
+
 import { hasController } from '../guards.ts';
 import type { PadReport, ReportedService } from '../telemetry.ts';
-import {
-  compareFences,
-  type FencePair,
-  isLive,
-  isUnconfirmed,
-  type MemberFacts,
-  type PadFacts,
-} from './facts.ts';
-import type { Registry } from './registry.ts';
+import { compareFences, type FencePair, type MemberFacts, type PadFacts } from './facts.ts';
+import type { Registry, StateArrival } from './registry.ts';
 
 /** Applies the pads in a member's new state. `before` holds those of its previous state. */
-export function applyPadReports(
-  registry: Registry,
-  member: MemberFacts,
-  before: readonly PadReport[],
-  atMs: number,
-): void {
+export function applyPadReports(arrival: StateArrival, before: readonly PadReport[]): void {
+  const { registry, member, atMs } = arrival;
   for (const heard of member.pads) {
     const pad = registry.pad(heard.pad);
     if (!pad) continue;
     if (pad.zone === null && member.zone !== null) registry.moveTo(pad, member.zone);
-    applyLeaseReport(registry, pad, member, heard);
+    applyLeaseReport(arrival, pad, heard);
     if (pad.token?.reporter === member.id && isLower(heard.fence, pad.token.fence))
       recomputeToken(registry, pad, atMs);
     else applyTokenReport(registry, pad, member, heard, atMs);
@@ -46,9 +36,8 @@ function isLower(fence: FencePair | undefined, than: FencePair): boolean {
 }
 
 function applyLeaseReport(
-  registry: Registry,
+  { registry, member }: StateArrival,
   pad: PadFacts,
-  member: MemberFacts,
   heard: PadReport,
 ): void {
   if (heard.lease === undefined || !isGuard(member, pad)) return;
@@ -72,8 +61,8 @@ export function isGuard(member: MemberFacts, pad: PadFacts): boolean {
 
 /** Whether more guards report the pad's current service than this one. A tie keeps it closed. */
 function isOutvoted(registry: Registry, pad: PadFacts, service: ReportedService): boolean {
-  const reports = [...(registry.zones.get(pad.zone ?? '')?.members ?? [])]
-    .filter((member) => isGuard(member, pad) && !isUnconfirmed(member))
+  const reports = [...registry.membersIn(pad.zone)]
+    .filter((member) => isGuard(member, pad) && !member.isUnconfirmed)
     .flatMap(({ pads }) => pads.find((one) => one.pad === pad.id && one.lease !== undefined) ?? []);
   const votes = (value: ReportedService) =>
     reports.filter((one) => (one.service ?? 'open') === value).length;
@@ -129,9 +118,8 @@ function isSame(one: readonly string[], other: readonly string[]): boolean {
  * Recomputes the token from the members' last reports, using only live members if there are any.
  */
 export function recomputeToken(registry: Registry, pad: PadFacts, atMs: number): void {
-  const members = pad.zone === null ? undefined : registry.zones.get(pad.zone)?.members;
-  const all = [...(members ?? [])];
-  const live = all.filter((member) => isLive(member));
+  const all = [...registry.membersIn(pad.zone)];
+  const live = all.filter((member) => member.isLive);
   pad.token = null;
   registry.dirtyPads.add(pad);
   for (const member of live.length > 0 ? live : all) {

@@ -6,14 +6,7 @@ import { alarmId } from '../alarm-records.ts';
 import { formatList } from '../format.ts';
 import { CATCH_UP_MS } from '../records.ts';
 import { type Condition, condition } from './condition.ts';
-import {
-  isAcknowledged,
-  isUnconfirmed,
-  isUp,
-  nameOf,
-  type PadFacts,
-  type RobotFacts,
-} from './facts.ts';
+import { nameOf, type PadFacts, type RobotFacts } from './facts.ts';
 import { gatewayOf, TOGETHER_MS } from './presence.ts';
 import { lastOccupantOf } from './stays.ts';
 import type { ZoneAnalysis } from './zone-analysis.ts';
@@ -64,15 +57,15 @@ function unplaced(pad: PadFacts, zone: ZoneAnalysis): RobotFacts[] {
 }
 
 function mayBeOccupied(pad: PadFacts, { context }: ZoneAnalysis): boolean {
-  if (pad.corridor || (isUp(pad) && pad.contact === false)) return false;
+  if (pad.corridor || (pad.isUp && pad.contact === false)) return false;
   return context.registry.robots.get(pad.occupant?.robot ?? '')?.phase !== 'charging';
 }
 
 function isUnheard(robot: RobotFacts, zone: ZoneAnalysis): boolean {
   // A member that fails now gets its own alarm within a second, unless it is behind a gateway.
   const isWatched = robot.member && robot.via === null;
-  if (zone.hasCurrentData(robot) && (isWatched || !isUnconfirmed(robot))) return false;
-  if (robot.isRestarting || isAcknowledged(robot)) return false;
+  if (zone.hasCurrentData(robot) && (isWatched || !robot.isUnconfirmed)) return false;
+  if (robot.isRestarting || robot.isAcknowledged) return false;
   const { context } = zone;
   // A snapshot raises the robot's own alarm immediately.
   if (context.isSnapshot && robot.member && robot.online === false) return false;

@@ -29,8 +29,7 @@ export function noteVisit(registry: Registry, robot: RobotFacts, atMs: number): 
   if (isRight && robot.mixUp?.includes(pad.id)) robot.mixUp = null;
   const isDisproved = ({ from, code, pad: id }: ListedAlarm): boolean =>
     from === 'kept' && id === pad.id && (hasGained || UNREACHED_CODES.includes(code as never));
-  for (const member of registry.zones.get(pad.zone ?? '')?.members ?? [])
-    dropAlarms(member, isDisproved);
+  for (const member of registry.membersIn(pad.zone)) dropAlarms(member, isDisproved);
 }
 
 export function noteMixUp(robot: RobotFacts, intended: PadFacts, reached: PadFacts): void {

@@ -8,7 +8,7 @@ import { formatList, waitText } from '../format.ts';
 import { isAtPadPhase, isOnCable } from '../members.ts';
 import type { WaitingView } from '../view.ts';
 import { type Condition, condition } from './condition.ts';
-import { isDown, isUnconfirmed, isUp, nameOf, type RobotFacts } from './facts.ts';
+import { nameOf, type RobotFacts } from './facts.ts';
 import { alarmOf, DEFECT_CODES, FAILED_TURN_CODES, faultOrAlarmIds } from './take-alarms.ts';
 import { isAsking } from './waits.ts';
 import { awaited, type ZoneAnalysis } from './zone-analysis.ts';
@@ -27,7 +27,7 @@ export function criticalBattery(robot: RobotFacts, zone: ZoneAnalysis): Conditio
   const { id, battery, phase } = robot;
   const isLow = battery !== null && battery <= zone.rulesOf(robot).criticalBelow;
   if (!isLow && !alarmOf(robot, 'battery-critical')) return null;
-  if (isDown(robot) || robot.fault !== null || isOnCable(robot)) return null;
+  if (robot.isDown || robot.fault !== null || isOnCable(robot)) return null;
   const isServed = isBeingServed(robot);
   // Turns that keep failing must not clear and raise the alarm each time.
   if (isServed && !failedTurnOf(robot)) return null;
@@ -45,7 +45,7 @@ export function criticalBattery(robot: RobotFacts, zone: ZoneAnalysis): Conditio
     text: `${id} ${state} ${left}`,
     fix: batteryAdvice(robot, isWaiting, zone),
     causes: causesOfLowBattery(robot, zone),
-    mode: isServed || isUnconfirmed(robot) ? 'unconfirmed' : undefined,
+    mode: isServed || robot.isUnconfirmed ? 'unconfirmed' : undefined,
     graceMs: isWaiting || zone.context.isSnapshot ? 0 : undefined,
   });
 }
@@ -79,7 +79,7 @@ function batteryAdvice(robot: RobotFacts, isWaiting: boolean, zone: ZoneAnalysis
 /** A robot that is refused, or gets no answer, although nothing is known to be wrong at its pad. */
 export function refusedWait(robot: RobotFacts, zone: ZoneAnalysis): Condition | null {
   const { id, waiting } = robot;
-  if (waiting === null || waiting.reason === 'queue' || isDown(robot)) return null;
+  if (waiting === null || waiting.reason === 'queue' || robot.isDown) return null;
   const { label, needsAction } = waitText(waiting);
   const pad = zone.context.registry.pads.get(waiting.pad);
   if (!needsAction || !pad || pad.waking) return null;
@@ -89,16 +89,19 @@ export function refusedWait(robot: RobotFacts, zone: ZoneAnalysis): Condition | 
     fix: waitAdvice(waiting, zone) ?? `Check the log of ${id}.`,
     // The alarm about a critical battery gives the same reason.
     causes: [...causesOfWait(robot, zone), alarmId('battery-critical', robot)],
-    mode: isUnconfirmed(robot) ? 'unconfirmed' : 'covered',
+    mode: robot.isUnconfirmed ? 'unconfirmed' : 'covered',
   });
 }
 
 /** The robot's own hint, unless the monitor knows better. Null for an ordinary queue. */
 export function waitAdvice(waiting: WaitingView, zone: ZoneAnalysis): Fix | null {
   const pad = zone.context.registry.pads.get(waiting.pad);
-  if (waiting.reason === 'pad-unreachable' && pad && isUp(pad))
+  if (waiting.reason === 'pad-unreachable' && pad?.isUp)
     return `${pad.id} is online, but robots cannot reach it over the radio. Run "sudo roost doctor" on ${pad.id} and on a waiting robot.`;
-  if (waiting.reason === 'no-majority' && zone.voters.filter(isUp).length * 2 > zone.voters.length)
+  if (
+    waiting.reason === 'no-majority' &&
+    zone.voters.filter((one) => one.isUp).length * 2 > zone.voters.length
+  )
     return 'Enough robots are online, but they cannot hear each other. Run "sudo roost doctor" on one of them.';
   return waitFix(waiting);
 }

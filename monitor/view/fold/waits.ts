@@ -1,9 +1,9 @@
 import type { EventRecord } from '../../../src/runtime/trace.ts';
 import { isAtPadPhase, isOffPadPhase } from '../members.ts';
 import type { ReportedPhase } from '../telemetry.ts';
-import { isUp, type MemberFacts, type PadFacts, type RobotFacts } from './facts.ts';
+import type { MemberFacts, PadFacts, RobotFacts } from './facts.ts';
 import { mayPrecede } from './message-order.ts';
-import type { Registry } from './registry.ts';
+import type { EventArrival, Registry, StateArrival } from './registry.ts';
 
 /** A robot that changes queues may report `working` for an instant in between. */
 const REQUEUE_MS = 500;
@@ -15,13 +15,9 @@ export function isAsking({ phase, member }: RobotFacts): boolean {
   return member && phase !== null && ASKING.has(phase);
 }
 
-export function beginRequest(
-  registry: Registry,
-  robot: RobotFacts,
-  pad: PadFacts,
-  { mono, boot, seq, urgency }: EventRecord,
-  atMs: number,
-): void {
+export function beginRequest(arrival: EventArrival<RobotFacts>, pad: PadFacts): void {
+  const { registry, member: robot, event, atMs } = arrival;
+  const { mono, boot, seq, urgency } = event;
   const running = !pad.corridor && isSameWait(robot, boot, mono) && robot.waitTimer;
   const { sinceMs, hasGap } = running || { sinceMs: atMs, hasGap: false };
   leaveQueue(registry, robot);
@@ -60,12 +56,8 @@ export function checkWaitForGap(
 }
 
 /** Ends the request at an admission. Returns the length of the wait, or null if it does not count. */
-export function finishWait(
-  registry: Registry,
-  robot: RobotFacts,
-  pad: PadFacts,
-  atMs: number,
-): number | null {
+export function finishWait(arrival: EventArrival<RobotFacts>, pad: PadFacts): number | null {
+  const { registry, member: robot, atMs } = arrival;
   const { waitTimer: timer } = robot;
   endRequest(registry, robot);
   if (timer?.isForCorridor !== pad.corridor || timer.hasGap || timer.withdrawnMono !== null)
@@ -78,7 +70,7 @@ export function finishWait(
 export function waitStartsMs({ robots }: Registry, nowMs: number): number[] {
   const startsMs: number[] = [];
   for (const robot of robots.values()) {
-    if (robot.wait === null || !isUp(robot)) continue;
+    if (robot.wait === null || !robot.isUp) continue;
     const sinceMs = countedFromMs(robot, robot.wait.sinceMs ?? robot.phaseSeenAtMs ?? nowMs);
     if (sinceMs !== null) startsMs.push(sinceMs);
   }
@@ -123,14 +115,10 @@ export function endRequestByPhase(
 }
 
 /** Ends the request according to a live state, unless that state may be older than the request. */
-export function endRequestByState(
-  registry: Registry,
-  robot: RobotFacts,
-  mono: number | null,
-  atMs: number,
-): void {
+export function endRequestByState(arrival: StateArrival<RobotFacts>): void {
+  const { registry, member: robot, state, atMs } = arrival;
   const { ask } = robot;
-  if (ask && !mayPrecede({ atMs, mono }, { atMs: ask.sinceMs, mono: ask.mono }))
+  if (ask && !mayPrecede({ atMs, mono: state.mono ?? null }, { atMs: ask.sinceMs, mono: ask.mono }))
     endRequestByPhase(registry, robot);
 }
 

@@ -9,16 +9,7 @@ import { compareIds, formatList } from '../format.ts';
 import { isPassive, robotsAccept } from '../guards.ts';
 import { isStrandedAtPad } from '../members.ts';
 import type { AlarmContext, RobotRules, ZoneRules } from './alarm-context.ts';
-import {
-  isAcknowledged,
-  isDown,
-  isUp,
-  type MemberFacts,
-  nameOf,
-  type PadFacts,
-  type RobotFacts,
-  type ZoneFacts,
-} from './facts.ts';
+import { type Member, type MemberFacts, nameOf, type PadFacts, type RobotFacts, type ZoneFacts } from './facts.ts';
 import { downSinceMs, wasHeard } from './presence.ts';
 import { lastOccupantOf } from './stays.ts';
 import { alarmOf, deadPadOf, faultOrAlarmIds } from './take-alarms.ts';
@@ -76,30 +67,23 @@ export class ZoneAnalysis {
   }
 
   /** Whether a member can be offline and still take part in charging. */
-  mayStillRun({ id, stopped }: RobotFacts | PadFacts): boolean {
+  mayStillRun({ id, stopped }: Member): boolean {
     const hasOtherLink = this.context.outlastTelemetry?.has(this.zone?.id ?? '') ?? false;
     return stopped === null && (hasOtherLink || id === this.rules?.gateway);
   }
 
   /** The robots that got no charge on some pad. Cheap, because every evaluation needs it. */
   get uncharged(): readonly RobotFacts[] {
-    if (this.unchargedRobots) return this.unchargedRobots;
-    const found: RobotFacts[] = [];
-    for (const one of this.zone?.members ?? [])
-      if (one.kind === 'robots' && deadPadOf(one)) found.push(one);
-    this.unchargedRobots = found.sort((one, other) => compareIds(one.id, other.id));
-    return found;
+    this.unchargedRobots ??= this.robotsWith(deadPadOf);
+    return this.unchargedRobots;
   }
 
   /** The robots of the swarm file without current data, by id. */
   get unheard(): readonly RobotFacts[] {
-    if (this.unheardRobots) return this.unheardRobots;
-    const found: RobotFacts[] = [];
-    for (const one of this.zone?.members ?? [])
-      if (one.kind === 'robots' && one.expected && one.member && !this.hasCurrentData(one))
-        found.push(one);
-    this.unheardRobots = found.sort((one, other) => compareIds(one.id, other.id));
-    return found;
+    this.unheardRobots ??= this.robotsWith(
+      (one) => one.expected && one.member && !this.hasCurrentData(one),
+    );
+    return this.unheardRobots;
   }
 
   /** Whether the member was heard on this connection, or is online with a recent retained state. */
@@ -124,7 +108,7 @@ export class ZoneAnalysis {
   /** The voters that are down, the latest first, if the others are no majority. Otherwise empty. */
   get missingVoters(): RobotFacts[] {
     const { voters } = this;
-    const down = voters.filter(isDown);
+    const down = voters.filter((one) => one.isDown);
     if (down.length * 2 < voters.length) return [];
     return down.sort((one, other) => (downSinceMs(other) ?? 0) - (downSinceMs(one) ?? 0));
   }
@@ -134,11 +118,11 @@ export class ZoneAnalysis {
     const { voters } = this;
     const holdsMandate = ({ pads }: RobotFacts): boolean =>
       pads.some(({ pad, needsController }) => pad === id && needsController === false);
-    return voters.length > 0 && voters.every((robot) => !isDown(robot) && holdsMandate(robot));
+    return voters.length > 0 && voters.every((robot) => !robot.isDown && holdsMandate(robot));
   }
 
   /** Whether a missing leader keeps this member from charging. */
-  needsLeader(member: RobotFacts | PadFacts): boolean {
+  needsLeader(member: Member): boolean {
     if (member.kind === 'pads') return false;
     // Without the swarm file, any corridor may lead to a pad.
     const wayTo = (pad: PadFacts): PadFacts[] =>
@@ -157,7 +141,7 @@ export class ZoneAnalysis {
     return [
       alarmId('all-links-down', this),
       alarmId('key-mismatch', this),
-      ...repeaters.filter(isDown).map((pad) => alarmId('member-offline', pad)),
+      ...repeaters.filter((one) => one.isDown).map((pad) => alarmId('member-offline', pad)),
     ];
   }
 
@@ -243,7 +227,7 @@ export class ZoneAnalysis {
   }
 
   private alternatives(lost: readonly PadFacts[], during: string, culprit?: RobotFacts): string[] {
-    const robots = this.robots.filter((robot) => robot !== culprit && !isDown(robot));
+    const robots = this.robots.filter((robot) => robot !== culprit && !robot.isDown);
     const affected = robots.filter((robot) => this.padsOf(robot).some((pad) => lost.includes(pad)));
     if (affected.length === 0) return [];
     const isUsable = (pad: PadFacts) => !lost.includes(pad) && this.obstacleAt(pad) === null;
@@ -275,14 +259,14 @@ export class ZoneAnalysis {
 
   private ownObstacle(pad: PadFacts): Obstacle | null {
     const { id, service } = pad;
-    if (isDown(pad) && !this.admitsWithoutController(pad))
+    if (pad.isDown && !this.admitsWithoutController(pad))
       return { causes: [alarmId('member-offline', pad)], text: `${id} is offline` };
     if (pad.fault !== null) return { causes: faultOrAlarmIds(pad), text: `${id} has a fault` };
     if (alarmOf(pad, 'all-links-down'))
       return { causes: this.radioCauses, text: `${id} has no working link` };
     const robot = this.sorted().bodies.find((one) => blocks(one, pad));
     if (robot) {
-      const verb = isDown(robot) ? 'may be' : 'is';
+      const verb = robot.isDown ? 'may be' : 'is';
       const causes = [
         alarmId('member-offline', robot),
         ...faultOrAlarmIds(robot, ...STRANDED_CODES, ...ON_PAD_CODES),
@@ -326,13 +310,20 @@ export class ZoneAnalysis {
     return ids.flatMap((corridor) => this.context.registry.pads.get(corridor) ?? []);
   }
 
+  private robotsWith(matches: (robot: RobotFacts) => unknown): RobotFacts[] {
+    const found: RobotFacts[] = [];
+    for (const one of this.zone?.members ?? [])
+      if (one.kind === 'robots' && matches(one)) found.push(one);
+    return found.sort((one, other) => compareIds(one.id, other.id));
+  }
+
   private sorted() {
     if (this.members) return this.members;
     const all = [...(this.zone?.members ?? [])].sort((one, other) => compareIds(one.id, other.id));
     this.members = {
       robots: all.filter((one): one is RobotFacts => one.kind === 'robots' && one.member),
       bodies: all.filter(
-        (one): one is RobotFacts => one.kind === 'robots' && (one.member || isUp(one)),
+        (one): one is RobotFacts => one.kind === 'robots' && (one.member || one.isUp),
       ),
       pads: all.filter((one): one is PadFacts => one.kind === 'pads' && one.member),
     };
@@ -347,8 +338,8 @@ export function awaited({ waiting, wait }: RobotFacts): string | null {
 
 function blocks(robot: RobotFacts, pad: PadFacts): boolean {
   const isThere = pad.corridor ? robot.corridors.has(pad.id) : robot.lastPad === pad.id;
-  if (isDown(robot))
-    return pad.corridor ? isThere && !isAcknowledged(robot) : pad.lost.includes(robot.id);
+  if (robot.isDown)
+    return pad.corridor ? isThere && !robot.isAcknowledged : pad.lost.includes(robot.id);
   const alarm = alarmOf(robot, ...ON_PAD_CODES);
   // A robot that does not know which pad it is on keeps the others off all of them.
   const isUnplaced = isStrandedAtPad(robot) ? !robot.ask : alarm && !alarm.pad;

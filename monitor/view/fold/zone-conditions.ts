@@ -10,17 +10,7 @@ import { isPassive, robotsAccept } from '../guards.ts';
 import { isOnCable } from '../members.ts';
 import { CATCH_UP_MS } from '../records.ts';
 import { type Condition, condition, type Finding } from './condition.ts';
-import {
-  isDown,
-  isLive,
-  isUnconfirmed,
-  isUp,
-  type MemberFacts,
-  nameOf,
-  type PadFacts,
-  type RobotFacts,
-  type ZoneFacts,
-} from './facts.ts';
+import { type MemberFacts, nameOf, type PadFacts, type RobotFacts, type ZoneFacts } from './facts.ts';
 import { HEARING_MS } from './reports.ts';
 import { alarmOf, DEFECT_CODES, FORK_CODE, LINK_CODES, SUSPECT_PAD_CODES } from './take-alarms.ts';
 import type { ZoneAnalysis } from './zone-analysis.ts';
@@ -71,7 +61,7 @@ function fork(zone: ZoneFacts, analysis: ZoneAnalysis): Condition {
     effects: isHeard
       ? analysis.effectsOf(guarded, 'until the robots agree')
       : guarded.map((pad) => `Two robots could be sent onto ${nameOf(pad)}`),
-    mode: [...zone.members].every(isUnconfirmed) ? 'unconfirmed' : undefined,
+    mode: [...zone.members].every((one) => one.isUnconfirmed) ? 'unconfirmed' : undefined,
   });
 }
 
@@ -97,19 +87,21 @@ export function blameFork(found: Condition, analysis: ZoneAnalysis): Condition {
 function noLeader({ leader, online, members }: ZoneFacts, zone: ZoneAnalysis): Condition | null {
   // A leader may outlast its majority, which takes at least one member that is not online.
   if (leader !== null && online === members.size) return null;
-  if (leader !== null && ![...members].some(isDown)) return null;
+  if (leader !== null && ![...members].some((one) => one.isDown)) return null;
   const { voters, missingVoters, where, context } = zone;
-  const up = voters.filter(isUp).length;
+  const up = voters.filter((one) => one.isUp).length;
   const guarded = zone.pads.filter(isPassive);
   const lacksMajority = missingVoters.length > 0;
   const isLed =
     leader !== null &&
     !(lacksMajority && guarded.length > 0 && !zone.mayStillRun(missingVoters[0]!));
   if (up === 0 || isLed) return null;
-  if (!zone.robots.some((robot) => isUp(robot) && zone.needsLeader(robot))) return null;
+  if (!zone.robots.some((robot) => robot.isUp && zone.needsLeader(robot))) return null;
   const count = `${up} of ${voters.length} robots ${up === 1 ? 'is' : 'are'} online`;
   const needed = Math.floor(voters.length / 2) + 1 - up;
-  const voteless = voters.filter(isUp).flatMap((one) => alarmOf(one, ...VOTELESS_CODES)?.id ?? []);
+  const voteless = voters
+    .filter((one) => one.isUp)
+    .flatMap((one) => alarmOf(one, ...VOTELESS_CODES)?.id ?? []);
   const lacksVotes = needed + voteless.length > 0;
   const fix =
     needed > 0
@@ -142,7 +134,7 @@ function lostLinks(
   { kind, id, context }: ZoneAnalysis,
 ): Condition[] {
   const linkAlarm = (member: MemberFacts) => alarmOf(member, ...LINK_CODES);
-  const affected = members.filter((one) => linkAlarm(one) && !isDown(one));
+  const affected = members.filter((one) => linkAlarm(one) && !one.isDown);
   if (affected.length === 0) return [];
   // An outage of the broker or of the member has had its own alarm.
   const { nowMs, broker, brokerLostAtMs, startedAtMs } = context;
@@ -150,7 +142,7 @@ function lostLinks(
   const isRecent = (atMs: number | null): boolean =>
     atMs !== null && nowMs - atMs < CATCH_UP_MS + LINK_RECOVERS_MS;
   const mayRecover = (member: MemberFacts): boolean =>
-    isRecent(brokerBackAtMs) || isRecent(member.backAtMs) || isUnconfirmed(member);
+    isRecent(brokerBackAtMs) || isRecent(member.backAtMs) || member.isUnconfirmed;
   const textOf = (member: MemberFacts) =>
     alarmOf(member, 'all-links-down') ? ALL_LINKS_DOWN : linkAlarm(member)!.reason;
   return [...Map.groupBy(affected, textOf)].map(([alarm, group]) => {
@@ -180,7 +172,7 @@ function lostLinks(
  * it was repeated well after the newer one began, which excludes a frozen leader.
  */
 function twoLeaders(members: readonly MemberFacts[]): [MemberFacts, MemberFacts] | null {
-  const claims = members.filter((member) => member.leadsSinceMs !== null && isLive(member));
+  const claims = members.filter((member) => member.leadsSinceMs !== null && member.isLive);
   // A gateway can deliver claims in any order.
   claims.sort(
     (one, other) =>
@@ -212,14 +204,9 @@ function keyMismatch(members: readonly MemberFacts[], nowMs: number): Finding | 
 }
 
 function hearingOf({ hearing }: MemberFacts, nowMs: number) {
-  let misfits = 0;
-  let taken = 0;
-  for (const one of hearing) {
-    if (nowMs - one.atMs > HEARING_MS) continue;
-    misfits += one.misfits;
-    taken += one.taken;
-  }
-  return { misfits, taken };
+  const recent = hearing.filter(({ atMs }) => nowMs - atMs <= HEARING_MS);
+  const total = (key: 'misfits' | 'taken') => sum(recent.map((one) => one[key]));
+  return { misfits: total('misfits'), taken: total('taken') };
 }
 
 /** The alarm that a zone's robots need more charge than its working pads can give. */
@@ -242,7 +229,7 @@ export function overload({ members }: ZoneFacts, zone: ZoneAnalysis): Condition 
   const surplus = Math.ceil(robots.length * (1 - working / demand));
   // Robots that are often idle need less than their batteries suggest, so the queue must show it.
   const isFelt =
-    queued.length > working && queued.some((one) => !one.working && !isUnconfirmed(one));
+    queued.length > working && queued.some((one) => !one.working && !one.isUnconfirmed);
   return condition('pads-overloaded', zone, {
     text: `The robots${zone.where} need ${needed} pads, but only ${working} ${working === 1 ? 'is' : 'are'} working`,
     fix: `Either ${steps.join(' and ')}, or switch off ${surplus} of the ${robots.length} robots.`,
@@ -254,7 +241,7 @@ export function overload({ members }: ZoneFacts, zone: ZoneAnalysis): Condition 
 
 /** More pads would not help a robot with a defect, however long it waits. */
 function needsPads(robot: RobotFacts): boolean {
-  if (isDown(robot) || robot.held || robot.parkedBy || isOnCable(robot)) return false;
+  if (robot.isDown || robot.held || robot.parkedBy || isOnCable(robot)) return false;
   return !alarmOf(robot, ...DEFECT_CODES, ...STRANDED_CODES);
 }
 
