@@ -3,9 +3,9 @@
 import { type RobotStatus, statusOf } from '../view/members.ts';
 import type { RobotView } from '../view/view.ts';
 import type { ActivitiesAnswer, Activity, HistoryActivity } from '../view/wire.ts';
-import type { HistoryClock } from './clock.ts';
-import type { RowQueue, Statements } from './rows.ts';
-import { Spans, uncertaintyOf } from './spans.ts';
+import { RowWriter } from './clock.ts';
+import type { Statements } from './rows.ts';
+import { type SpanRow, Spans, withUncertainty } from './spans.ts';
 
 const BY_STATUS: ReadonlyMap<RobotStatus | null, Activity> = new Map([
   ['working', 'working'],
@@ -44,13 +44,9 @@ const SELECT = `
     min(:toMs, coalesce(${FIRST_MS}, :toMs))
   ORDER BY fromMs DESC LIMIT :limit`;
 
-export class ActivityRecorder {
+export class ActivityRecorder extends RowWriter {
   /** By robot. The timeline shows every gap, so no row resumes. */
-  readonly spans: Spans<Activity | null>;
-
-  constructor(rows: RowQueue, clock: HistoryClock) {
-    this.spans = new Spans('activities', { rows, clock }, () => false);
-  }
+  readonly spans = new Spans<Activity | null>('activities', this, () => false);
 
   begin(statements: Statements): void {
     this.spans.begin(statements, () => ['', null]);
@@ -87,9 +83,7 @@ export function activities(
     const rows = statements
       .of(SELECT)
       .all({ ...span, robot, ongoing: ongoing(robot), limit: max + 1 });
-    return rows.map(
-      ({ missed, ...row }) => ({ ...row, ...uncertaintyOf(missed) }) as unknown as HistoryActivity,
-    );
+    return (rows as unknown as (HistoryActivity & SpanRow)[]).map(withUncertainty<HistoryActivity>);
   });
   return {
     schemaVersion: 1,

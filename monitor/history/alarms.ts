@@ -9,12 +9,9 @@ import { PROGRAM_CODES } from '../../src/runtime/software.ts';
 import { problemKey, reportedAlarmId } from '../view/alarm-records.ts';
 import type { AlarmView } from '../view/view.ts';
 import type { HistoryEvent } from '../view/wire.ts';
-import type { HistoryClock } from './clock.ts';
-import type { RowQueue, Statements } from './rows.ts';
+import { RowWriter } from './clock.ts';
+import type { Statements } from './rows.ts';
 import { type SpanRow, Spans, uncertaintyOf } from './spans.ts';
-
-const INSERT_UNLISTED =
-  'INSERT INTO alarms (id, at_ms, until_ms, alarm, kind, severity, zone, member, pad, text, mend, code) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)';
 
 /** An alarm that lasts is listed within this time. */
 const LISTED_WITHIN_MS = 1000;
@@ -43,18 +40,10 @@ interface AlarmRow extends SpanRow, Omit<AlarmView, 'id' | 'sinceMs'> {
   readonly lead_ms: number | null;
 }
 
-export class AlarmRecorder {
-  private readonly rows: RowQueue;
-  private readonly clock: HistoryClock;
+export class AlarmRecorder extends RowWriter {
   /** By `problemKey`. */
-  readonly spans: Spans<RecordedAlarm>;
+  readonly spans = new Spans<RecordedAlarm>('alarms', this, () => true);
   private unlisted: ProgramError[] = [];
-
-  constructor(rows: RowQueue, clock: HistoryClock) {
-    this.rows = rows;
-    this.clock = clock;
-    this.spans = new Spans('alarms', { rows, clock }, () => true);
-  }
 
   begin(statements: Statements): void {
     this.spans.begin(statements, (row: AlarmRow) => {
@@ -80,10 +69,8 @@ export class AlarmRecorder {
   take(
     alarms: readonly AlarmView[],
     atMs: number,
-    {
-      awaited,
-      hasCaughtUp,
-    }: { readonly awaited: ReadonlySet<string>; readonly hasCaughtUp: boolean },
+    awaited: ReadonlySet<string>,
+    hasCaughtUp: boolean,
   ): void {
     const { spans } = this;
     const listed = new Map(alarms.map((alarm) => [problemKey(alarm), alarm]));
@@ -136,14 +123,9 @@ export class AlarmRecorder {
     while (this.unlisted[0] && this.unlisted[0].dueMs <= nowMs) {
       const { member, zone, code, reason, atMs } = this.unlisted.shift()!;
       const severity = alarmRecord(code).severity === 'warning' ? 'warning' : 'critical';
-      const alarm = [reportedAlarmId(member, code), 'member-alarm', severity, zone, member, null];
-      const values = [
-        ...[atMs, atMs, ...alarm],
-        `${member}: ${reason}`,
-        fixText(alarmFix(code, member)),
-        code,
-      ];
-      this.rows.insert('alarms', INSERT_UNLISTED, ...values);
+      const alarm = { alarm: reportedAlarmId(member, code), kind: 'member-alarm', code, severity };
+      const texts = { text: `${member}: ${reason}`, mend: fixText(alarmFix(code, member)) };
+      this.rows.insertRow('alarms', atMs, { until_ms: atMs, zone, member, ...alarm, ...texts });
     }
   }
 }

@@ -198,6 +198,17 @@ export class HistoryClock {
   }
 }
 
+/** The base of the classes that queue rows, and date them by the history's clock. */
+export abstract class RowWriter {
+  readonly rows: RowQueue;
+  readonly clock: HistoryClock;
+
+  constructor(rows: RowQueue, clock: HistoryClock) {
+    this.rows = rows;
+    this.clock = clock;
+  }
+}
+
 function loadPeriods(database: DatabaseSync): Period[] {
   const rows = database.prepare('SELECT period FROM periods ORDER BY id').all();
   try {

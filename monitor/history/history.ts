@@ -12,9 +12,16 @@ import { AlarmRecorder } from './alarms.ts';
 import { HistoryClock } from './clock.ts';
 import { MaintenanceRecorder } from './maintenance.ts';
 import { MemberRecorder } from './members.ts';
-import { damageOf, isDiskFull, type OpenedFile, openFallback, openFile, RESERVED_BYTES } from './open.ts';
+import {
+  damageOf,
+  isDiskFull,
+  type OpenedFile,
+  openFallback,
+  openFile,
+  RESERVED_BYTES,
+} from './open.ts';
 import { Queries } from './queries.ts';
-import { RowQueue, Statements } from './rows.ts';
+import { insertInto, RowQueue, Statements } from './rows.ts';
 import { SampleRecorder } from './samples.ts';
 import { TABLES, type Table } from './schema.ts';
 import { StayRecorder } from './stays.ts';
@@ -62,10 +69,6 @@ const INSERTS = {
   figures: insertInto('figures', 'wait_p50_ms, wait_p99_ms, frames_per_entry, radio_share'),
   commands: insertInto('commands', 'asked_by, verb, member, reason, outcome, error, argument'),
 };
-
-function insertInto(table: Table, columns: string): string {
-  return `INSERT INTO ${table} (id, at_ms, ${columns}) VALUES (?, ?, ${columns.replace(/\w+/g, '?')})`;
-}
 
 export class History {
   private readonly options: HistoryOptions;
@@ -175,7 +178,7 @@ export class History {
     atMs: number,
     awaited: ReadonlySet<string> = new Set(),
   ): void {
-    this.alarms.take(alarms, atMs, { awaited, hasCaughtUp: this.watches.hasCaughtUp });
+    this.alarms.take(alarms, atMs, awaited, this.watches.hasCaughtUp);
   }
 
   figures({ waitP50Ms, waitP99Ms, framesPerEntry, radioShare }: FiguresView, atMs: number): void {
@@ -185,17 +188,8 @@ export class History {
   /** Returns the command's number, with which its outcome is recorded later. */
   command({ atMs, by, verb, member, reason, outcome, error, argument }: HistoryCommand): number {
     if (verb === 'release') this.stays.revoke(member);
-    return this.insert(
-      'commands',
-      atMs,
-      by,
-      verb,
-      member,
-      reason,
-      outcome,
-      error,
-      argument ?? null,
-    );
+    const values = [by, verb, member, reason, outcome, error, argument ?? null];
+    return this.insert('commands', atMs, ...values);
   }
 
   commandEnded(number: number, outcome: HistoryCommand['outcome'], error: string | null): void {
@@ -348,22 +342,21 @@ export class History {
  */
 function markOf({ event, from, atMs, pad, what }: HistoryEvent): HistoryMark | null {
   const epoch = Number.isSafeInteger(what.epoch) ? (what.epoch as number) : null;
-  const mark = (kind: HistoryMark['what'], text: string): HistoryMark => ({
-    atMs,
-    what: kind,
-    from,
-    pad,
-    epoch,
-    text,
-  });
+  const base = { atMs, from, pad, epoch };
   switch (event) {
     case 'election':
-      return mark('election', `${from} starts an election`);
+      return { ...base, what: 'election', text: `${from} starts an election` };
     case 'leader':
-      return what.leader === from ? mark('leader', `${from} becomes the leader`) : null;
+      return what.leader === from
+        ? { ...base, what: 'leader', text: `${from} becomes the leader` }
+        : null;
     case 'mint': {
       const why = typeof what.reason === 'string' ? `: ${what.reason}` : '';
-      return mark('mint', `${from} issues a new token for ${pad ?? 'a pad'}${why}`);
+      return {
+        ...base,
+        what: 'mint',
+        text: `${from} issues a new token for ${pad ?? 'a pad'}${why}`,
+      };
     }
     default:
       return null;

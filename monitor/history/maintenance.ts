@@ -6,8 +6,8 @@
 import type { Software } from '../../src/runtime/software.ts';
 import type { EventRecord } from '../../src/runtime/trace.ts';
 import type { MemberState, Telemetry } from '../view/telemetry.ts';
-import type { HistoryClock } from './clock.ts';
-import type { RowQueue, Statements } from './rows.ts';
+import { RowWriter } from './clock.ts';
+import type { Statements } from './rows.ts';
 
 export const MAINTENANCE_TEXTS = {
   updated: 'updated',
@@ -31,8 +31,6 @@ interface Member extends Required<Pick<MemberState, 'zone' | 'boot' | 't' | 'mon
   readonly retired: readonly string[] | undefined;
 }
 
-const INSERT =
-  'INSERT INTO spells (id, at_ms, until_ms, member, kind, reason, notes) VALUES (?, ?, ?, ?, ?, ?, ?)';
 const LAST_SOFTWARE = `SELECT member, notes, max(id) FROM spells
   WHERE kind = 'software' AND json_valid(notes) GROUP BY member`;
 const COMPARED = ['version', 'deployment', 'installedAtMs', 'program', 'settings'] as const;
@@ -40,18 +38,11 @@ const COMPARED = ['version', 'deployment', 'installedAtMs', 'program', 'settings
 const MAX_ROWS_AN_HOUR = 60;
 const HOUR_MS = 3_600_000;
 
-export class MaintenanceRecorder {
-  private readonly rows: RowQueue;
-  private readonly clock: HistoryClock;
+export class MaintenanceRecorder extends RowWriter {
   private readonly members = new Map<string, Member>();
   private readonly installed = new Map<string, Installed>();
   private readonly rowsThisHour = new Map<string, number>();
   private hour = 0;
-
-  constructor(rows: RowQueue, clock: HistoryClock) {
-    this.rows = rows;
-    this.clock = clock;
-  }
 
   /** Loads each member's last software, because an update often restarts the monitor too. */
   begin(statements: Statements): void {
@@ -69,17 +60,8 @@ export class MaintenanceRecorder {
     const isSameRun = before?.boot === boot && before.joinEpoch === joinEpoch;
     const rosterVersion = Math.max(roster?.version ?? 0, isSameRun ? before.rosterVersion : 0);
     const isCurrent = !retained || atMs - t < HOUR_MS;
-    this.members.set(id, {
-      isCurrent,
-      zone,
-      standing,
-      boot,
-      t,
-      mono,
-      rosterVersion,
-      joinEpoch,
-      retired,
-    });
+    const reported = { zone, standing, boot, t, mono, joinEpoch, retired };
+    this.members.set(id, { ...reported, isCurrent, rosterVersion });
     // A gateway forwards neither the software nor the member's clocks.
     if (state.via !== undefined) return;
     if (kind === 'pads' && before && hasLostState(before, state))
@@ -137,7 +119,7 @@ export class MaintenanceRecorder {
     const count = this.rowsThisHour.get(member) ?? 0;
     if (count >= MAX_ROWS_AN_HOUR) return;
     this.rowsThisHour.set(member, count + 1);
-    this.rows.insert('spells', INSERT, atMs, atMs, member, kind, code, notes);
+    this.rows.insertRow('spells', atMs, { until_ms: atMs, member, kind, reason: code, notes });
   }
 }
 

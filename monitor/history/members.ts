@@ -4,15 +4,14 @@ import { isPassive } from '../view/guards.ts';
 import type { Changes, RecordedFold } from '../view/records.ts';
 import type { PadView, RobotView } from '../view/view.ts';
 import { ActivityRecorder } from './activities.ts';
-import type { HistoryClock } from './clock.ts';
-import type { RowQueue, Statements } from './rows.ts';
+import { RowWriter } from './clock.ts';
+import type { Statements } from './rows.ts';
 import { SpellRecorder } from './spells.ts';
 import type { WatchRecorder } from './watches.ts';
 
-export class MemberRecorder {
-  readonly spells: SpellRecorder;
-  readonly activities: ActivityRecorder;
-  private readonly clock: HistoryClock;
+export class MemberRecorder extends RowWriter {
+  readonly spells = new SpellRecorder(this.rows, this.clock);
+  readonly activities = new ActivityRecorder(this.rows, this.clock);
   /** The end of the last gap, in running time. */
   private watchedMs: number | null = null;
   private hasCaughtUp = false;
@@ -20,12 +19,6 @@ export class MemberRecorder {
   private hasLeftovers = false;
   /** The members whose condition is known since the gap, and from what kind of message. */
   private readonly known = new Map<string, 'heard' | 'retained'>();
-
-  constructor(rows: RowQueue, clock: HistoryClock) {
-    this.clock = clock;
-    this.spells = new SpellRecorder(rows, clock);
-    this.activities = new ActivityRecorder(rows, clock);
-  }
 
   begin(statements: Statements): void {
     this.spells.begin(statements);

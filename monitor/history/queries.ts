@@ -27,7 +27,7 @@ import { type ChargeFilter, charges } from './charges.ts';
 import { logbook } from './logbook.ts';
 import type { Statements } from './rows.ts';
 import { series } from './series.ts';
-import { uncertaintyOf } from './spans.ts';
+import { uncertaintyOf, withUncertainty } from './spans.ts';
 import { oldestMs } from './trim.ts';
 
 /** Inclusive at both ends. */
@@ -46,7 +46,11 @@ const MAX_COMMANDS = 500;
  * alarms.
  */
 const LONGEST_MS = 86_400_000;
+/** More than ten days of samples. The limit bounds the time for which a request blocks the monitor. */
+const MAX_LEVELS = 100_000;
 const ROWS_A_PAGE = 500;
+const EVENT_COLUMNS = 'id, at_ms AS atMs, member AS "from", event, pad, what';
+const FRAME_COLUMNS = 'at_ms AS atMs, zone, member AS "from", kind, receiver AS "to", pad, bytes';
 
 type Row = Record<string, string | number | null>;
 
@@ -88,12 +92,14 @@ export class Queries {
       })
       .sort((one, other) => one.fromMs - other.fromMs);
     const gaps = this.gaps({ fromMs, toMs });
-    const marks = this.all(
-      `SELECT * FROM marks WHERE at_ms BETWEEN ? AND ? ${inZone} ORDER BY at_ms LIMIT ?`,
+    const marks = this.all<HistoryMark>(
+      `SELECT at_ms AS atMs, what, member AS "from", pad, epoch, text
+       FROM marks WHERE at_ms BETWEEN ? AND ? ${inZone} ORDER BY at_ms LIMIT ?`,
       ...[this.kept(fromMs), toMs, zone, zone, MAX_MARKS + 1],
     );
-    const alarms = this.all(
-      `SELECT * FROM alarms WHERE at_ms BETWEEN ? AND ? AND (until_ms IS NULL OR until_ms >= ?) AND (? IS NULL OR zone IS NULL OR zone = ?) ORDER BY at_ms LIMIT ?`,
+    const alarms = this.all<HistoryAlarm & { missed: unknown }>(
+      `SELECT alarm AS id, kind, code, severity, zone, member, pad, text, mend, at_ms AS sinceMs, until_ms AS untilMs, missed
+       FROM alarms WHERE at_ms BETWEEN ? AND ? AND (until_ms IS NULL OR until_ms >= ?) AND (? IS NULL OR zone IS NULL OR zone = ?) ORDER BY at_ms LIMIT ?`,
       ...[this.kept(fromMs - 7 * LONGEST_MS), toMs, fromMs, zone, zone, MAX_ALARMS + 1],
     );
     return {
@@ -101,8 +107,8 @@ export class Queries {
       fromMs,
       toMs,
       stays: stays.slice(0, MAX_STAYS),
-      marks: marks.slice(0, MAX_MARKS).map(markOf),
-      alarms: alarms.slice(0, MAX_ALARMS).map(alarmOf),
+      marks: marks.slice(0, MAX_MARKS),
+      alarms: alarms.slice(0, MAX_ALARMS).map(withUncertainty<HistoryAlarm>),
       ...(gaps.length > 0 && { gaps }),
       truncated: stays.length > MAX_STAYS || marks.length > MAX_MARKS || alarms.length > MAX_ALARMS,
     };
@@ -114,19 +120,19 @@ export class Queries {
   }
 
   around({ fromMs, toMs }: Span, zone: string | null): DetailAnswer {
-    const of = (table: 'events' | 'frames') =>
-      this.all(
-        `SELECT * FROM ${table} WHERE at_ms BETWEEN ? AND ? ${inZone} ORDER BY id LIMIT ?`,
+    const of = <Found>(table: 'events' | 'frames', columns: string) =>
+      this.all<Found>(
+        `SELECT ${columns} FROM ${table} WHERE at_ms BETWEEN ? AND ? ${inZone} ORDER BY id LIMIT ?`,
         ...[this.kept(fromMs), toMs, zone, zone, MAX_AROUND + 1],
       );
-    const events = of('events');
-    const frames = of('frames');
+    const events = of<Omit<HistoryEvent, 'what'> & { what: string }>('events', EVENT_COLUMNS);
+    const frames = of<HistoryFrame>('frames', FRAME_COLUMNS);
     return {
       schemaVersion: 1,
       fromMs,
       toMs,
-      events: events.slice(0, MAX_AROUND).map(eventOf),
-      frames: frames.slice(0, MAX_AROUND).map(frameOf),
+      events: events.slice(0, MAX_AROUND).map((row) => ({ ...row, what: JSON.parse(row.what) })),
+      frames: frames.slice(0, MAX_AROUND),
       truncated: events.length > MAX_AROUND || frames.length > MAX_AROUND,
       detailSinceMs: oldestMs(this.statements, this.context.floorMs(), ['events', 'frames']),
     };
@@ -145,9 +151,20 @@ export class Queries {
     ) as unknown as Recollection['waits'];
   }
 
+  /** A robot's battery levels as CSV, in the form that `roost sim --battery` reads. */
   batteryLog({ fromMs, toMs }: Span, robot: string): string {
-    const kept = { fromMs: this.kept(fromMs), toMs };
-    return batteryLog(this.statements, robot, kept, this.context.ongoing());
+    const ongoing = JSON.stringify(this.context.ongoing());
+    const rows = this.statements
+      .of(
+        `SELECT strftime('%Y-%m-%dT%H:%M:%SZ', at_ms / 1000, 'unixepoch') || ',' || battery || ',' || coalesce((
+         SELECT samples.at_ms <= coalesce(seen_ms, until_ms, lease_ms) OR stays.id IN (SELECT value FROM json_each(:ongoing))
+         FROM stays WHERE robot = :robot AND stays.at_ms <= samples.at_ms AND reason IS NOT 'called-off'
+         ORDER BY stays.at_ms DESC LIMIT 1), 0) AS line
+       FROM samples WHERE member = :robot AND at_ms BETWEEN :fromMs AND :toMs
+       ORDER BY at_ms DESC LIMIT ${MAX_LEVELS}`,
+      )
+      .all({ robot, fromMs: this.kept(fromMs), toMs, ongoing });
+    return ['time,percent,docked', ...rows.reverse().map(({ line }) => line), ''].join('\n');
   }
 
   /** The charges that began in the span: counts by pad, and a list of the newest. */
@@ -213,8 +230,8 @@ export class Queries {
     return Math.max(fromMs, this.context.floorMs());
   }
 
-  private all(sql: string, ...values: (string | number | null)[]): Row[] {
-    return this.statements.of(sql).all(...values) as Row[];
+  private all<Found = Row>(sql: string, ...values: (string | number | null)[]): Found[] {
+    return this.statements.of(sql).all(...values) as Found[];
   }
 }
 
@@ -237,63 +254,8 @@ function stayOf(row: Row, isOngoing: boolean): HistoryStay {
   };
 }
 
-function markOf({ at_ms, what, member, pad, epoch, text }: Row): HistoryMark {
-  return { atMs: at_ms, what, from: member, pad, epoch, text } as unknown as HistoryMark;
-}
-
-function alarmOf(row: Row): HistoryAlarm {
-  const { alarm: id, kind, code, severity, zone, member, pad, text, mend } = row;
-  const times = { sinceMs: row.at_ms, untilMs: row.until_ms };
-  return {
-    id,
-    kind,
-    code,
-    severity,
-    zone,
-    member,
-    pad,
-    text,
-    mend,
-    ...times,
-    ...uncertaintyOf(row.missed),
-  } as unknown as HistoryAlarm;
-}
-
-function eventOf({ id, at_ms, member, event, pad, what }: Row): HistoryEvent {
-  const record = JSON.parse(what as string);
-  return { id, atMs: at_ms, from: member, event, pad, what: record } as unknown as HistoryEvent;
-}
-
-function frameOf({ at_ms, zone, member, kind, receiver, pad, bytes }: Row): HistoryFrame {
-  const ends = { from: member, kind, to: receiver };
-  return { atMs: at_ms, zone, ...ends, pad, bytes } as unknown as HistoryFrame;
-}
-
 function commandOf(row: Row): HistoryCommand {
   const { at_ms, asked_by, verb, member, reason, outcome, error, argument } = row;
   const asked = { verb, member, reason, ...(argument !== null && { argument }) };
   return { ...asked, atMs: at_ms, by: asked_by, outcome, error } as unknown as HistoryCommand;
-}
-
-/** More than ten days of samples. The limit bounds the time for which a request blocks the monitor. */
-const MAX_ROWS = 100_000;
-
-/** A robot's battery levels as CSV, in the form that `roost sim --battery` reads. */
-function batteryLog(
-  statements: Statements,
-  robot: string,
-  { fromMs, toMs }: { readonly fromMs: number; readonly toMs: number },
-  ongoing: readonly number[],
-): string {
-  const rows = statements
-    .of(
-      `SELECT strftime('%Y-%m-%dT%H:%M:%SZ', at_ms / 1000, 'unixepoch') || ',' || battery || ',' || coalesce((
-         SELECT samples.at_ms <= coalesce(seen_ms, until_ms, lease_ms) OR stays.id IN (SELECT value FROM json_each(:ongoing))
-         FROM stays WHERE robot = :robot AND stays.at_ms <= samples.at_ms AND reason IS NOT 'called-off'
-         ORDER BY stays.at_ms DESC LIMIT 1), 0) AS line
-       FROM samples WHERE member = :robot AND at_ms BETWEEN :fromMs AND :toMs
-       ORDER BY at_ms DESC LIMIT ${MAX_ROWS}`,
-    )
-    .all({ robot, fromMs, toMs, ongoing: JSON.stringify(ongoing) });
-  return ['time,percent,docked', ...rows.reverse().map(({ line }) => line), ''].join('\n');
 }

@@ -14,18 +14,14 @@ interface QueuedRow {
 }
 
 export class RowQueue {
+  /** Rows dropped because the queue was full or writing failed. */
+  lost = 0;
   private readonly maxRows: number;
   private waiting: QueuedRow[] = [];
-  private lostRows = 0;
   private readonly ids = { ...NO_IDS };
 
   constructor(maxRows: number) {
     this.maxRows = maxRows;
-  }
-
-  /** Rows dropped because the queue was full or writing failed. */
-  get lost(): number {
-    return this.lostRows;
   }
 
   get isEmpty(): boolean {
@@ -49,14 +45,20 @@ export class RowQueue {
     return this.ids[table];
   }
 
+  /** Like `insert`, for rows that are rare enough to build their statement each time. */
+  insertRow(table: Table, atMs: number, columns: Readonly<Record<string, Value>>): number {
+    const sql = insertInto(table, Object.keys(columns).join(', '));
+    return this.insert(table, sql, atMs, ...Object.values(columns));
+  }
+
   add(sql: string, ...values: Value[]): void {
-    if (this.waiting.length >= this.maxRows) this.lostRows += 1;
+    if (this.waiting.length >= this.maxRows) this.lost += 1;
     else this.waiting.push({ sql, values });
   }
 
   /** Discards the queued rows. */
   drop(): void {
-    this.lostRows += this.waiting.length;
+    this.lost += this.waiting.length;
     this.waiting = [];
   }
 
@@ -100,4 +102,8 @@ export class Statements {
       throw error;
     }
   }
+}
+
+export function insertInto(table: Table, columns: string): string {
+  return `INSERT INTO ${table} (id, at_ms, ${columns}) VALUES (?, ?, ${columns.replace(/\w+/g, '?')})`;
 }

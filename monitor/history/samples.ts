@@ -3,9 +3,10 @@
  * Charts stay complete, and a robot that reports ten times a second costs no more than others.
  */
 
-import type { HistoryClock } from './clock.ts';
-import type { RowQueue } from './rows.ts';
+import { RowWriter } from './clock.ts';
+import { insertInto } from './rows.ts';
 
+const INSERT = insertInto('samples', 'member, battery');
 const UNCHANGED_MS = 30_000;
 const CHANGED_MS = 10_000;
 const MAX_ROBOTS = 20_000;
@@ -16,19 +17,12 @@ interface Sample {
   readonly percent: number;
 }
 
-export class SampleRecorder {
-  private readonly rows: RowQueue;
-  private readonly clock: HistoryClock;
+export class SampleRecorder extends RowWriter {
   /** All by robot. */
   private readonly last = new Map<string, Sample>();
   private readonly heldBack = new Map<string, Sample>();
   /** Of the samples since the last written one, that which differs most from it. */
   private readonly peaks = new Map<string, Sample>();
-
-  constructor(rows: RowQueue, clock: HistoryClock) {
-    this.rows = rows;
-    this.clock = clock;
-  }
 
   /** `percent` is an integer. */
   take(robot: string, percent: number, wallMs: number): void {
@@ -64,11 +58,7 @@ export class SampleRecorder {
     this.last.set(robot, sample);
   }
 
-  private insert(robot: string, sample: Sample): void {
-    this.rows.insert(
-      'samples',
-      'INSERT INTO samples (id, at_ms, member, battery) VALUES (?, ?, ?, ?)',
-      ...[this.clock.wallAt(sample.atMs), robot, sample.percent],
-    );
+  private insert(robot: string, { atMs, percent }: Sample): void {
+    this.rows.insert('samples', INSERT, this.clock.wallAt(atMs), robot, percent);
   }
 }

@@ -7,8 +7,8 @@
  */
 
 import type { Uncertainty } from '../view/wire.ts';
-import type { HistoryClock } from './clock.ts';
-import type { RowQueue, Statements } from './rows.ts';
+import { RowWriter } from './clock.ts';
+import type { Statements } from './rows.ts';
 
 /** The bits of the column `missed`. */
 export const MISSED = { start: 1, end: 2, mayResume: 4 } as const;
@@ -18,6 +18,11 @@ export function uncertaintyOf(missed: unknown): Uncertainty {
     ...((Number(missed) & MISSED.start) !== 0 && { isSinceUnknown: true }),
     ...((Number(missed) & MISSED.end) !== 0 && { isEndUnknown: true }),
   };
+}
+
+/** Replaces the column `missed` of a row with the marks that it stands for. */
+export function withUncertainty<Row>({ missed, ...row }: Row & { readonly missed: unknown }) {
+  return { ...row, ...uncertaintyOf(missed) } as Row;
 }
 
 export interface SpanRow {
@@ -39,21 +44,18 @@ interface Span<Fact> {
   isInterrupted: boolean;
 }
 
-export class Spans<Fact> {
+export class Spans<Fact> extends RowWriter {
   private readonly table: 'alarms' | 'spells' | 'activities';
-  private readonly rows: RowQueue;
-  private readonly clock: HistoryClock;
   private readonly mayResume: (fact: Fact) => boolean;
   private readonly spans = new Map<string, Span<Fact>>();
 
   constructor(
     table: Spans<Fact>['table'],
-    { rows, clock }: { readonly rows: RowQueue; readonly clock: HistoryClock },
+    { rows, clock }: RowWriter,
     mayResume: (fact: Fact) => boolean,
   ) {
+    super(rows, clock);
     this.table = table;
-    this.rows = rows;
-    this.clock = clock;
     this.mayResume = mayResume;
   }
 
@@ -106,13 +108,9 @@ export class Spans<Fact> {
     { atMs, isStartMissed }: { readonly atMs: number; readonly isStartMissed: boolean },
     columns: Readonly<Record<string, string | number | null>>,
   ): void {
-    const names = `id, at_ms, missed, ${Object.keys(columns).join(', ')}`;
     const sinceMs = this.clock.runningAt(atMs);
-    const row = this.rows.insert(
-      this.table,
-      `INSERT INTO ${this.table} (${names}) VALUES (${names.replace(/\w+/g, '?')})`,
-      ...[atMs, isStartMissed ? MISSED.start : null, ...Object.values(columns)],
-    );
+    const missed = isStartMissed ? MISSED.start : null;
+    const row = this.rows.insertRow(this.table, atMs, { missed, ...columns });
     const flags = { isFromEarlierRun: false, isStartMissed, isInterrupted: false };
     this.spans.set(key, { row, fact, sinceMs, seenMs: null, ...flags });
   }

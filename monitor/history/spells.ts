@@ -4,8 +4,8 @@ import { noteOf } from '../../src/runtime/logbook-text.ts';
 import { isPassive } from '../view/guards.ts';
 import { isOnCable, isStranded, isUnheard } from '../view/members.ts';
 import type { PadView, RobotView } from '../view/view.ts';
-import type { HistoryClock } from './clock.ts';
-import type { RowQueue, Statements } from './rows.ts';
+import { RowWriter } from './clock.ts';
+import type { Statements } from './rows.ts';
 import { type SpanRow, Spans } from './spans.ts';
 
 export type SpellKind = 'wait' | 'parked' | 'offline' | 'hold';
@@ -31,15 +31,9 @@ const NOTE = 'UPDATE spells SET notes = ? WHERE id = ?';
 /** The reason of a `parked` spell in which the robot is out of service. */
 export const DISABLED = 'disabled';
 
-export class SpellRecorder {
-  private readonly rows: RowQueue;
+export class SpellRecorder extends RowWriter {
   /** By track and member. */
-  readonly spans: Spans<Spell>;
-
-  constructor(rows: RowQueue, clock: HistoryClock) {
-    this.rows = rows;
-    this.spans = new Spans('spells', { rows, clock }, isLasting);
-  }
+  readonly spans = new Spans<Spell>('spells', this, isLasting);
 
   begin(statements: Statements): void {
     this.spans.begin(statements, (row: SpanRow & Spell & { readonly member: string }) => {

@@ -4,8 +4,8 @@
  */
 
 import type { StayRecord } from '../view/records.ts';
-import type { HistoryClock } from './clock.ts';
-import type { RowQueue, Statements } from './rows.ts';
+import { RowWriter } from './clock.ts';
+import type { Statements } from './rows.ts';
 import { MISSED } from './spans.ts';
 
 /** The row of a robot's latest stay in one place. */
@@ -44,16 +44,9 @@ const UNFINISHED = `SELECT * FROM (SELECT * FROM stays WHERE robot = ? ORDER BY 
   WHERE pad = ? AND epoch IS ? AND counter IS ? AND (until_ms IS NULL OR reason = 'restarted')
     AND coalesce(seen_ms, lease_ms) >= ?`;
 
-export class StayRecorder {
-  private readonly rows: RowQueue;
-  private readonly clock: HistoryClock;
+export class StayRecorder extends RowWriter {
   /** By pad and robot. */
   private readonly written = new Map<string, Written>();
-
-  constructor(rows: RowQueue, clock: HistoryClock) {
-    this.rows = rows;
-    this.clock = clock;
-  }
 
   begin(): void {
     this.written.clear();
@@ -131,11 +124,7 @@ export class StayRecorder {
       sinceMs: this.clock.runningAt(earlier?.at_ms ?? sinceMs),
       id:
         earlier?.id ??
-        this.rows.insert(
-          table,
-          `INSERT INTO ${table} (id, at_ms, zone, robot, pad, epoch, counter) VALUES (?, ?, ?, ?, ?, ?, ?)`,
-          ...[Math.round(sinceMs), zone, ...identity],
-        ),
+        this.rows.insertRow(table, Math.round(sinceMs), { zone, robot, pad, epoch, counter }),
       isStartMissed: earlier ? earlier.missed === MISSED.start : stay.isSinceUnknown,
       ...{ reason: null, isOngoing: false, isRevoked: false },
     };

@@ -7,8 +7,8 @@
 
 import { CATCH_UP_MS } from '../view/records.ts';
 import type { HistoryGap } from '../view/wire.ts';
-import type { HistoryClock } from './clock.ts';
-import type { RowQueue, Statements } from './rows.ts';
+import { RowWriter } from './clock.ts';
+import type { Statements } from './rows.ts';
 
 /** A monitor that pauses for longer, such as on a sleeping laptop, loses its broker connection. */
 const MAX_PAUSE_MS = 15_000;
@@ -16,7 +16,6 @@ const MAX_PAUSE_MS = 15_000;
 const MAX_ROW_MS = 3_600_000;
 const MAX_GAPS = 1000;
 
-const INSERT = 'INSERT INTO watches (id, at_ms, until_ms, gap) VALUES (?, ?, ?, ?)';
 const EXTEND = 'UPDATE watches SET until_ms = at_ms + ? WHERE id = ?';
 /** Figures are written every ten seconds, also by releases that record no watches. */
 const LAST_TIMES = `SELECT (SELECT until_ms FROM watches ORDER BY id DESC LIMIT 1) AS watchedMs,
@@ -35,9 +34,7 @@ interface Watch {
   untilMs: number;
 }
 
-export class WatchRecorder {
-  private readonly rows: RowQueue;
-  private readonly clock: HistoryClock;
+export class WatchRecorder extends RowWriter {
   private watch: Watch | null = null;
   /** That of the current gap, or else of the next. */
   private cause: HistoryGap['cause'] = 'monitor';
@@ -45,11 +42,6 @@ export class WatchRecorder {
   private unwatchedMs: number | null = null;
   /** When the last gap ended, in running time. Null during a gap. */
   sinceMs: number | null = null;
-
-  constructor(rows: RowQueue, clock: HistoryClock) {
-    this.rows = rows;
-    this.clock = clock;
-  }
 
   /** Whether the view no longer rests on what was known before the last gap. */
   get hasCaughtUp(): boolean {
@@ -108,11 +100,11 @@ export class WatchRecorder {
 
   private start(nowMs: number): void {
     const { rows, clock, unwatchedMs } = this;
-    if (unwatchedMs !== null) rows.insert('watches', INSERT, unwatchedMs, unwatchedMs, null);
+    if (unwatchedMs !== null) rows.insertRow('watches', unwatchedMs, { until_ms: unwatchedMs });
     this.unwatchedMs = null;
     const atMs = clock.wallAt(nowMs);
     const gap = this.sinceMs === null ? this.cause : null;
-    const row = rows.insert('watches', INSERT, atMs, atMs, gap);
+    const row = rows.insertRow('watches', atMs, { until_ms: atMs, gap });
     this.watch = { row, period: clock.period, sinceMs: nowMs, untilMs: nowMs };
     this.sinceMs ??= nowMs;
   }
