@@ -12,7 +12,7 @@ import { memberCount, memberId, type Roster } from '../../src/protocol/index.ts'
 import { FrameCodec } from '../../src/wire/frame.ts';
 import { ADMINISTRATOR } from '../../src/wire/service-frames.ts';
 import type { FrameDecoder } from '../server/ports.ts';
-import { linksOnTelemetryBroker } from './broker-role.ts';
+import { linksOnTelemetryBroker } from './hub-role.ts';
 
 /** The minimum time between two reloads of the key file. */
 const LOOK_AGAIN_MS = 10_000;

@@ -13,8 +13,12 @@ import { SteadyFold } from '../server/steady-fold.ts';
 import type { ZoneRules } from '../view/fold/alarm-context.ts';
 import type { ExpectedMember } from '../view/fold/facts.ts';
 import { type FoldOptions, SwarmFold } from '../view/fold.ts';
-import { brokerOutageEffect, outlastsTelemetry } from './broker-role.ts';
-import { hubOutageEffect, onlyBrokerEffect } from './hub-role.ts';
+import {
+  brokerOutageEffect,
+  hubOutageEffect,
+  onlyBrokerEffect,
+  outlastsTelemetry,
+} from './hub-role.ts';
 
 /** A running member publishes a state within this time, even on a busy machine. */
 export const STATE_WITHIN_MS = STATE_REFRESH_MS + 5000;

@@ -188,7 +188,7 @@ function decodersOf({ zones, log }: OpenMonitorOptions): FrameDecoder[] {
   const decoders = zones.flatMap((config) => {
     const decoder = frameDecoder(config, Date.now);
     if (typeof decoder !== 'string') return [decoder];
-    deaf.set(decoder, [...(deaf.get(decoder) ?? []), config.zone]);
+    deaf.getOrInsert(decoder, []).push(config.zone);
     return [];
   });
   for (const [why, names] of deaf) {
@@ -198,13 +198,8 @@ function decodersOf({ zones, log }: OpenMonitorOptions): FrameDecoder[] {
   return decoders;
 }
 
-function openHistory({
-  history: path,
-  keepMs,
-  maxBytes,
-  log,
-  zones,
-}: OpenMonitorOptions): History | null {
+function openHistory(options: OpenMonitorOptions): History | null {
+  const { history: path, keepMs, maxBytes, log, zones } = options;
   if (path === null) return null;
   try {
     if (path !== IN_MEMORY) keepPrivate(path);

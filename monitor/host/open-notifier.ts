@@ -6,10 +6,10 @@ import { monotonicClock, version } from '../../firmware/index.ts';
 import { brokerCredentials, MONITOR_USER, openClusterLink } from '../../firmware/mqtt/index.ts';
 import { telemetryUrls } from '../../firmware/telemetry/index.ts';
 import { DeadMansSwitch } from '../notify/dead-mans-switch.ts';
-import { HubNotices } from '../notify/hub-notices.ts';
+import { hubNotices } from '../notify/hub-notices.ts';
 import { Notifier } from '../notify/notifier.ts';
 import type { NtfyTopic } from '../notify/ntfy.ts';
-import { Pinger } from '../notify/pinger.ts';
+import { pinger } from '../notify/pinger.ts';
 import type { NotifierPort } from '../server/ports.ts';
 import { hubOutageEffect } from './hub-role.ts';
 import { foldOptions } from './new-fold.ts';
@@ -20,6 +20,7 @@ import { openProblemSensor, type ProblemSensor } from './problem-sensor.ts';
 interface OpenNotifierOptions {
   readonly zones: readonly SwarmConfig[];
   readonly targets: readonly OpenedTarget[];
+  /** A monitor on another computer may be switched off at any time. */
   readonly isOnHub: boolean;
   readonly log: { info(text: string): void; warn(text: string): void };
   pageUrl(): string | undefined;
@@ -92,13 +93,8 @@ function openSensor({ zones, log }: OpenNotifierOptions): ProblemSensor {
   });
 }
 
-interface LifeSignOptions {
-  readonly zones: readonly SwarmConfig[];
-  readonly targets: readonly OpenedTarget[];
-  /** A monitor on another computer may be switched off at any time. */
-  readonly isOnHub: boolean;
+interface LifeSignOptions extends Omit<OpenNotifierOptions, 'pageUrl'> {
   readonly notifier: Pick<Notifier, 'sendTo'>;
-  readonly log: { info(text: string): void; warn(text: string): void };
   /** A monotonic clock. */
   nowMs(): number;
 }
@@ -122,7 +118,7 @@ export function openLifeSigns(options: LifeSignOptions): LifeSign[] {
     ({ ntfy }) => ntfy!.secretId,
   );
   return [
-    ...pinged.map((target) => new Pinger(target, options)),
+    ...pinged.map((target) => pinger(target, options)),
     ...[...topics.values()].map(([target]) => openSwitch(target!, target!.ntfy!, options)),
   ];
 }
@@ -132,8 +128,7 @@ function openSwitch(target: OpenedTarget, topic: NtfyTopic, options: LifeSignOpt
   const config = zones[0]!;
   const { swarm } = config;
   const hub = config.hub!;
-  const effect = hubOutageEffect(zones);
-  const notices = new HubNotices({ swarm, hub, effect, wallMs: Date.now, newId: randomUUID });
+  const notices = hubNotices(swarm, hub, hubOutageEffect(zones));
   return new DeadMansSwitch({
     ...switchFile(config, topic, (text) => log.warn(text)),
     topic,
@@ -141,7 +136,7 @@ function openSwitch(target: OpenedTarget, topic: NtfyTopic, options: LifeSignOpt
     id: `roost-${hashOf([swarm, hub]).slice(0, 12)}`,
     log,
     nowMs,
-    message: (delayMs) => notices.offline(delayMs),
+    message: notices.offline,
     onBack: () => notifier.sendTo(target, notices.back()),
     onRejected(reason) {
       const isCovered = targets.some(({ pingedBy }) => pingedBy !== undefined);

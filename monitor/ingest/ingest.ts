@@ -19,8 +19,7 @@ import {
 import { MAX_ROBOTS } from '../../src/protocol/index.ts';
 import { rowOf, type WordTable } from '../../src/runtime/received.ts';
 import { type EventRecord, isRecord } from '../../src/runtime/trace.ts';
-import type { Telemetry } from '../view/telemetry.ts';
-import { DROP_REASONS, type DropReason } from '../view/telemetry.ts';
+import { DROP_REASONS, type DropReason, type Telemetry } from '../view/telemetry.ts';
 import { FENCE, ID, LINE, NUMBER, PERCENT, TIME, WORD } from './fields.ts';
 import { type JsonBounds, readJson } from './json.ts';
 import { MEMBER_STATE } from './state.ts';
@@ -55,12 +54,8 @@ export class Ingest {
 
   /** Counts of dropped messages, by reason. */
   get dropped(): Readonly<Record<string, number>> {
-    return Object.fromEntries(
-      DROP_REASONS.filter((reason) => this.counts.has(reason)).map((reason) => [
-        reason,
-        this.counts.get(reason)!,
-      ]),
-    );
+    const reasons = DROP_REASONS.filter((reason) => this.counts.has(reason));
+    return Object.fromEntries(reasons.map((reason) => [reason, this.counts.get(reason)!]));
   }
 
   /** Returns null if the message is dropped. */

@@ -27,18 +27,22 @@ interface Gap {
   readonly spansOutage: boolean;
 }
 
-interface Sender {
+class Sender {
   readonly id: string;
   /** The latest sequence and the one before it, so that a stray event does not end a sequence. */
-  sequences: Sequence[];
+  sequences: Sequence[] = [];
   /** Oldest first. */
-  readonly gaps: Gap[];
+  readonly gaps: Gap[] = [];
   /** The frames that the member has sent and received, as of its latest state. */
-  frames: number | null;
+  frames: number | null = null;
   /** Evidence for `tracesFrames`. */
-  seqExceedsFrames: boolean;
-  stepsWithGap: number;
-  stepsWithoutGap: number;
+  seqExceedsFrames = false;
+  stepsWithGap = 0;
+  stepsWithoutGap = 0;
+
+  constructor(id: string) {
+    this.id = id;
+  }
 }
 
 const REORDER_TICKS = 3;
@@ -100,21 +104,7 @@ export class LostEvents {
   }
 
   private senderOf({ kind, id }: { kind: string; id: string }): Sender {
-    const key = `${kind}/${id}`;
-    let sender = this.senders.get(key);
-    if (sender === undefined) {
-      sender = {
-        id,
-        sequences: [],
-        gaps: [],
-        frames: null,
-        seqExceedsFrames: false,
-        stepsWithGap: 0,
-        stepsWithoutGap: 0,
-      };
-      this.senders.set(key, sender);
-    }
-    return sender;
+    return this.senders.getOrInsertComputed(`${kind}/${id}`, () => new Sender(id));
   }
 
   private takeEvent(sender: Sender, event: EventRecord): void {

@@ -14,8 +14,7 @@ import { ALARM_CODES } from '../../src/protocol/index.ts';
 import type { EventName } from '../../src/runtime/trace.ts';
 import { MONITOR_CODES } from '../view/alarm-records.ts';
 import { isPassive } from '../view/guards.ts';
-import type { Measurement, Telemetry } from '../view/telemetry.ts';
-import { DROP_REASONS } from '../view/telemetry.ts';
+import { DROP_REASONS, type Measurement, type Telemetry } from '../view/telemetry.ts';
 import {
   ALARM_KINDS,
   type AlarmView,
@@ -133,13 +132,11 @@ export class Metrics {
   }
 
   private countersOf(pad: string): PadCounters {
-    let counters = this.pads.get(pad);
-    if (counters === undefined) {
-      const waits = new Histogram(WAIT_BUCKETS_SECONDS);
-      counters = { entries: 0, waits, stays: new Histogram(STAY_BUCKETS_SECONDS) };
-      this.pads.set(pad, counters);
-    }
-    return counters;
+    return this.pads.getOrInsertComputed(pad, () => ({
+      entries: 0,
+      waits: new Histogram(WAIT_BUCKETS_SECONDS),
+      stays: new Histogram(STAY_BUCKETS_SECONDS),
+    }));
   }
 
   private writeCounters(out: Exposition): void {

@@ -6,7 +6,7 @@
 import { plainLine } from '../../src/common/plain-text.ts';
 import { isOver, isRecovering } from '../view/alarm-end.ts';
 import { type AlarmGroup, groupAlarms } from '../view/alarm-groups.ts';
-import { reportedAlarmId } from '../view/alarm-records.ts';
+import { problemKey } from '../view/alarm-records.ts';
 import type { AlarmView, SwarmView } from '../view/view.ts';
 
 export interface Report {
@@ -76,7 +76,7 @@ export class AlarmTracker {
   constructor(log: Log, reported: readonly AlarmGroup[] = []) {
     this.log = log;
     for (const group of reported)
-      this.entries.set(keyOf(group.cause), {
+      this.entries.set(problemKey(group.cause), {
         group,
         reported: group,
         waitMs: GROUP_WAIT_MS,
@@ -119,7 +119,7 @@ export class AlarmTracker {
       const { cause, consequences } = group;
       const isEnding = isRecovering(cause, view);
       // An alarm that the rate limit holds back must not be reported as "r1 is back online".
-      const known = this.entries.get(keyOf(cause));
+      const known = this.entries.get(problemKey(cause));
       const entry = this.see(isEnding && known && known.waitMs <= 0 ? known.group : group, nowMs);
       if (entry === null) continue;
       // Other alarms are frozen during an outage, and a stopping broker causes false ones.
@@ -143,7 +143,7 @@ export class AlarmTracker {
 
   private see(group: AlarmGroup, nowMs: number): TrackedGroup | null {
     const { id, code, severity, text, causedBy } = group.cause;
-    const key = keyOf(group.cause);
+    const key = problemKey(group.cause);
     let entry = this.entries.get(key);
     if (entry === undefined && this.entries.size >= MAX_ENTRIES) return null;
     const isNew = !Number.isFinite(entry?.seenMs) || entry?.overSinceMs !== null;
@@ -219,11 +219,6 @@ export class AlarmTracker {
     }
     return batch.map(({ reported }) => reported);
   }
-}
-
-/** A member's alarms take turns with one ID, and may have other IDs after the monitor restarts. */
-function keyOf({ id, member, code }: AlarmView): string {
-  return member !== null && id.startsWith(reportedAlarmId(member)) ? `${member} ${code}` : id;
 }
 
 /** A warning that becomes critical is reported again, once. */

@@ -3,8 +3,7 @@
  * so each gets only those that it documents. Alarm text must never become markup or a mention.
  */
 
-import type { Notification } from './notification.ts';
-import { prefixOf } from './text.ts';
+import { type Notification, prefixOf } from './notification.ts';
 
 export type FormatName = 'json' | 'slack' | 'discord' | 'gotify' | 'pushover' | 'telegram';
 

@@ -1,9 +1,10 @@
 /** The JSON document that webhooks and commands receive (docs/reference/monitoring.md). */
 
+import { withoutJoiners } from '../../src/common/display-name.ts';
 import { plural } from '../../src/common/format.ts';
+import { plainLine } from '../../src/common/plain-text.ts';
 import { type AlarmGroup, alarmKey } from '../view/alarm-groups.ts';
 import type { AlarmView, Severity } from '../view/view.ts';
-import { prefixOf, visibleLine } from './text.ts';
 
 export interface Notification {
   readonly schemaVersion: 1;
@@ -184,4 +185,21 @@ function clip(text: string, maxBytes: number): string {
 /** Chat services read `<!channel>`, `<url|label>` and `@name` in a message as markup. */
 function withoutMentions(text: string): string {
   return text.replaceAll('<', '‹').replaceAll('>', '›').replaceAll('@', '＠');
+}
+
+/** Joiners within an emoji or a word that needs them, and the tags of a region's flag. */
+const MEANINGFUL =
+  /((?<=[^\p{ASCII}\p{C}\p{Z}])[\u200c\u200d](?=[^\p{ASCII}\p{C}\p{Z}])|(?<=\u{1f3f4})[\u{e0030}-\u{e007a}]{3,6}\u{e007f})/u;
+
+/** Like `plainLine`, but keeps the invisible characters that shape their neighbors. */
+function visibleLine(text: string): string {
+  return text
+    .split(MEANINGFUL)
+    .map((part, at) => (at % 2 === 1 ? part : plainLine(withoutJoiners(part))))
+    .join('');
+}
+
+/** The whole characters within the first `length` UTF-16 units. */
+export function prefixOf(text: string, length: number): string {
+  return text.slice(0, new Intl.Segmenter().segment(text).containing(length)?.index);
 }

@@ -5,6 +5,7 @@
  * nothing, whereas it would ignore a header, and later deliver every message.
  */
 
+import { parseJson } from '../../src/common/json.ts';
 import { exchange, type HttpOptions, type Request } from './http.ts';
 import type { Notification } from './notification.ts';
 import type { Failure } from './outbox.ts';
@@ -115,17 +116,9 @@ async function ask(
 ): Promise<(NtfyAnswer & { document: Document; failure: Failure | null }) | Failure> {
   const reply = await exchange(url, { ...request, readsBody: true }, http);
   if ('reason' in reply) return reply;
-  const document = documentOf(reply.body);
+  const document: Document = Object(parseJson(reply.body));
   const failure = failureOf(reply, "check the URL's query, and the server's message-delay-limit");
   // Only ntfy itself can tell what it supports. A proxy may answer anything while ntfy restarts.
   if (failure?.kind === 'rejected' && document.http !== reply.status) return NOT_NTFY;
   return { atMs: Date.parse(reply.headers.date ?? '') || Date.now(), document, failure };
-}
-
-function documentOf(body: string): Document {
-  try {
-    return Object(JSON.parse(body));
-  } catch {
-    return {};
-  }
 }

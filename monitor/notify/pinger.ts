@@ -31,36 +31,26 @@ export function pingTarget(url: URL, label: string, http: HttpOptions): PingTarg
   };
 }
 
-export class Pinger {
-  private readonly target: PingTarget;
-  private readonly options: PingerOptions;
-  private readonly closing = new AbortController();
-  private nextPingMs = Number.NEGATIVE_INFINITY;
+export function pinger(target: PingTarget, { log, nowMs }: PingerOptions) {
+  const closing = new AbortController();
+  const { signal } = closing;
+  let nextPingMs = Number.NEGATIVE_INFINITY;
   /** Why the last ping failed. */
-  private reason: string | undefined;
-
-  constructor(target: PingTarget, options: PingerOptions) {
-    this.target = target;
-    this.options = options;
-  }
-
-  /** Call about once a second. Never rejects. */
-  async tick(): Promise<void> {
-    const { log, nowMs } = this.options;
-    const { signal } = this.closing;
-    const startMs = nowMs();
-    if (startMs < this.nextPingMs || signal.aborted) return;
-    // A request times out before the next one is due.
-    this.nextPingMs = startMs + PING_EVERY_MS;
-    const failure = await this.target.send(undefined, signal);
-    if (failure && failure.kind !== 'unavailable') this.nextPingMs = startMs + AFTER_REFUSAL_MS;
-    if (signal.aborted || failure?.reason === this.reason) return;
-    this.reason = failure?.reason;
-    if (failure) log.warn(`cannot ping ${this.target.label}: ${failure.reason}`);
-    else log.info(`${this.target.label} accepts pings again`);
-  }
-
-  async close(): Promise<void> {
-    this.closing.abort();
-  }
+  let reason: string | undefined;
+  return {
+    /** Call about once a second. Never rejects. */
+    async tick(): Promise<void> {
+      const startMs = nowMs();
+      if (startMs < nextPingMs || signal.aborted) return;
+      // A request times out before the next one is due.
+      nextPingMs = startMs + PING_EVERY_MS;
+      const failure = await target.send(undefined, signal);
+      if (failure && failure.kind !== 'unavailable') nextPingMs = startMs + AFTER_REFUSAL_MS;
+      if (signal.aborted || failure?.reason === reason) return;
+      reason = failure?.reason;
+      if (failure) log.warn(`cannot ping ${target.label}: ${failure.reason}`);
+      else log.info(`${target.label} accepts pings again`);
+    },
+    close: async (): Promise<void> => closing.abort(),
+  };
 }

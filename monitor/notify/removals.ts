@@ -55,16 +55,10 @@ export class Removals {
     for (const id of this.watched) {
       const member = memberOf(view, id);
       if (member && !isRemoved(member)) continue;
-      const removal = this.removals.get(id) ?? {
-        updates: 0,
-        sinceMs: nowMs,
-        seenMs: nowMs,
-        isReported: false,
-      };
-      this.removals.set(
-        id,
-        Object.assign(removal, { updates: removal.updates + 1, seenMs: nowMs }),
-      );
+      const first = { updates: 0, sinceMs: nowMs, seenMs: nowMs, isReported: false };
+      const removal = this.removals.getOrInsert(id, first);
+      removal.updates += 1;
+      removal.seenMs = nowMs;
       if (removal.isReported || removal.updates < WAIT_UPDATES || nowMs < this.nextReportMs)
         continue;
       if (this.mayBeNew(id, view, nowMs - removal.sinceMs)) continue;

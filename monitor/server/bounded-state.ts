@@ -32,26 +32,12 @@ function encoded(
   padsLeftOut = 0,
 ): Buffer {
   const kept = Object.fromEntries(robots.map((robot) => [robot.id, robot]));
-  return Buffer.from(
-    JSON.stringify({
-      ...view,
-      robots: kept,
-      robotsLeftOut,
-      ...(padsLeftOut > 0 && { padsLeftOut }),
-    }),
-  );
+  const leftOut = { robotsLeftOut, ...(padsLeftOut > 0 && { padsLeftOut }) };
+  return Buffer.from(JSON.stringify({ ...view, robots: kept, ...leftOut }));
 }
 
-function isIdleAndHealthy({
-  phase,
-  online,
-  fault,
-  alarm,
-  held,
-  stale,
-  pad,
-  wait,
-}: RobotView): boolean {
+function isIdleAndHealthy(robot: RobotView): boolean {
+  const { phase, online, fault, alarm, held, stale, pad, wait } = robot;
   const isHealthy = online === true && fault === null && alarm === null && !held && !stale;
   return isHealthy && phase === 'working' && pad === null && wait === null;
 }

@@ -15,7 +15,7 @@ import { isPassive } from '../view/guards.ts';
 import { memberOf } from '../view/members.ts';
 import { leaderOf } from '../view/moved.ts';
 import type { SwarmView } from '../view/view.ts';
-import type { CommandRequest } from '../view/wire.ts';
+import type { CommandAnswer, CommandRequest } from '../view/wire.ts';
 import type { MonitorPorts } from './ports.ts';
 
 /** The HTTP API does not offer `quiesce`, which only a shutdown needs. */
@@ -23,18 +23,9 @@ export interface MemberCommand extends Omit<CommandRequest, 'verb'> {
   readonly verb: CommandRequest['verb'] | 'quiesce';
 }
 
-export interface CommandResult {
-  readonly schemaVersion: 1;
-  readonly ok: boolean;
-  readonly error: string | null;
+export interface CommandResult extends CommandAnswer {
   /** `unknown`: the command had no recipient, or too many are pending. */
   readonly outcome: 'ok' | 'refused' | 'no-answer' | 'unknown';
-  /** Present if the command was refused because of its signature. */
-  readonly code?: string;
-  /** Why the accepted command will not have its usual result, and the fix. */
-  readonly warning?: string;
-  /** For the `charge` of a robot: the name of the request in its state. */
-  readonly transaction?: string;
 }
 
 interface CommanderOptions {

@@ -102,7 +102,7 @@ export class Monitor {
   private readonly radios: ReadonlyMap<string, FrameDecoder>;
   private messages = 0;
   private readonly invalidCounts: Record<string, number> = {};
-  /** The state of the broker connection. */
+  /** The broker's state, without the cost of building the whole view. */
   broker: { readonly up: boolean; readonly reason: string | null } = { up: false, reason: null };
   private pumps = 0;
   /** Whether the swarm has changed since `hub/state` was last published. */
@@ -161,6 +161,7 @@ export class Monitor {
     return this.options.zones.size > LARGE_SWARM_MEMBERS;
   }
 
+  /** Null if the monitor keeps no history. */
   get queries(): Queries | null {
     return this.options.history?.queries ?? null;
   }
@@ -178,15 +179,18 @@ export class Monitor {
     return this.options.fold.view();
   }
 
+  /** A Snapshot as JSON. */
   snapshot(): string {
     // The view may be newer than its sequence number. That is safe: deltas are idempotent.
     return this.live.snapshot(this.view());
   }
 
+  /** Subscribes to deltas, ticks and events as JSON. Returns a function that unsubscribes. */
   listen(onText: (text: string) => void): () => void {
     return this.live.listen(onText);
   }
 
+  /** Sends a command to a member and waits for the reply. `by` is recorded in the history. */
   async command(request: CommandRequest, by: string): Promise<CommandResult> {
     const { history, log } = this.options;
     const { verb, member } = request;
@@ -405,13 +409,9 @@ export class Monitor {
     return `roost/${this.options.swarm}/hub/${what}`;
   }
 
-  private publishCommand(
-    topic: string,
-    payload: Uint8Array,
-    { retain }: { retain: boolean },
-  ): boolean {
+  private publishCommand(topic: string, payload: Uint8Array, how: { retain: boolean }): boolean {
     this.commandLog?.ignore(topic, payload);
-    return this.publish(topic, payload, { retain });
+    return this.publish(topic, payload, how);
   }
 
   private publish(topic: string, payload: Uint8Array, { retain }: { retain: boolean }): boolean {

@@ -40,14 +40,8 @@ export class Recorder {
   }
 
   take(telemetry: Telemetry, atMs: number): void {
-    switch (telemetry.what) {
-      case 'event':
-        this.event(telemetry.event, atMs);
-        return;
-      case 'state':
-        this.state(telemetry, atMs);
-        return;
-    }
+    if (telemetry.what === 'event') this.event(telemetry.event, atMs);
+    else if (telemetry.what === 'state') this.state(telemetry, atMs);
   }
 
   private event(record: Extract<Telemetry, { what: 'event' }>['event'], atMs: number): void {
@@ -63,42 +57,19 @@ export class Recorder {
   private state(telemetry: Extract<Telemetry, { what: 'state' }>, atMs: number): void {
     const { history } = this.options;
     const { id, kind, state, retained } = telemetry;
-    const member = this.member(id);
-    if (member === null) return;
+    if (!this.members.has(id) && this.members.size >= MAX_MEMBERS) return;
+    const member = this.members.getOrInsert(id, { zone: null, fault: null });
     if (state.zone !== undefined) member.zone = state.zone;
     member.stateT = state.t;
-    if (state.fault !== undefined) this.fault(id, kind, member, state.fault, retained, atMs);
+    const { fault = member.fault } = state;
+    if (fault !== member.fault && !retained) {
+      const [pad, text] = [kind === 'pads' ? id : null, `${id}: ${fault ?? 'fault cleared'}`];
+      history?.mark({ atMs, what: 'fault', from: id, pad, epoch: null, text }, member.zone);
+    }
+    member.fault = fault;
     history?.maintenance.state(telemetry, atMs);
     // A retained state may be hours old.
     if (!retained && kind === 'robots' && typeof state.battery === 'number')
       history?.battery(id, state.battery, atMs);
-  }
-
-  private fault(
-    id: string,
-    kind: 'robots' | 'pads',
-    member: Member,
-    fault: string | null,
-    retained: boolean,
-    atMs: number,
-  ): void {
-    const before = member.fault;
-    member.fault = fault;
-    if (fault === before || retained || (fault === null && before === null)) return;
-    const pad = kind === 'pads' ? id : null;
-    const text = fault === null ? `${id}: fault cleared` : `${id}: ${fault}`;
-    this.options.history?.mark(
-      { atMs, what: 'fault', from: id, pad, epoch: null, text },
-      member.zone,
-    );
-  }
-
-  private member(id: string): Member | null {
-    const known = this.members.get(id);
-    if (known) return known;
-    if (this.members.size >= MAX_MEMBERS) return null;
-    const member = { zone: null, fault: null };
-    this.members.set(id, member);
-    return member;
   }
 }

@@ -133,13 +133,6 @@ function countsText(view: SwarmView, zone: string | null): string {
   ].join(', ');
 }
 
-const SORT_LABELS: Readonly<Record<TopState['sort'], string>> = {
-  queue: 'queue',
-  name: 'name',
-  battery: 'battery',
-  phase: 'status',
-};
-
 interface Shown {
   readonly robots: number;
   readonly from: number;
@@ -156,7 +149,7 @@ function footLine(
   const range =
     shown < robots ? `${from + 1} to ${from + shown} of ${robots} robots` : plural(robots, 'robot');
   const search = look.search === '' ? '' : ` matching "${look.search}"`;
-  const text = ` ${range}${search}, by ${SORT_LABELS[look.sort]}   q quit  s sort  / search  z zone  ? help`;
+  const text = ` ${range}${search}, by ${look.sort === 'phase' ? 'status' : look.sort}   q quit  s sort  / search  z zone  ? help`;
   return paint('faint', truncate(text, width));
 }
 

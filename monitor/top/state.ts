@@ -2,6 +2,7 @@
  * The display state of `roost top`, and how each key changes it. Pure, so that keys can be tested
  * without a terminal.
  */
+import { rowOf } from '../../src/runtime/received.ts';
 
 const SORTS = ['queue', 'name', 'battery', 'phase'] as const;
 export type Sort = (typeof SORTS)[number];
@@ -77,23 +78,8 @@ function type(look: TopState, { name, text = '' }: KeyPress): TopState {
 }
 
 function scrollBy({ name }: KeyPress, { page, robots }: KeyContext): number | null {
-  switch (name) {
-    case 'up':
-      return -1;
-    case 'down':
-      return 1;
-    case 'pageup':
-      return -page;
-    case 'pagedown':
-    case 'space':
-      return page;
-    case 'home':
-      return -robots;
-    case 'end':
-      return robots;
-    default:
-      return null;
-  }
+  const steps = { up: -1, down: 1, pageup: -page, pagedown: page, space: page };
+  return rowOf({ ...steps, home: -robots, end: robots }, name ?? '') ?? null;
 }
 
 function within(scroll: number, { page, robots }: KeyContext): number {

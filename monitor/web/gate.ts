@@ -3,7 +3,7 @@
 import type { IncomingMessage } from 'node:http';
 import { ACCESS_LEVELS, type AccessLevel } from '../view/wire.ts';
 import { isLocalClient } from './peer.ts';
-import { RateLimit } from './rate-limit.ts';
+import { rateLimit } from './rate-limit.ts';
 import { type HttpResponse, refusal, tooManyRequests } from './response.ts';
 import { holderBySession } from './session.ts';
 import { headerMistake, type TokenHolder, type Tokens } from './tokens.ts';
@@ -26,11 +26,11 @@ export interface Client {
 export class Gate {
   private readonly options: GateOptions;
   /** Failed authentications, by remote address. */
-  private readonly attempts: RateLimit;
+  private readonly takeAttempt: (address: string) => boolean;
 
   constructor(options: GateOptions, wallMs: () => number) {
     this.options = options;
-    this.attempts = new RateLimit(10, 0.5, wallMs);
+    this.takeAttempt = rateLimit(10, 0.5, wallMs);
   }
 
   clientOf(request: IncomingMessage): Client {
@@ -63,7 +63,7 @@ export class Gate {
 
   /** The response to an Authorization header without a valid token. */
   rejectToken({ socket, headers }: IncomingMessage): HttpResponse {
-    if (!this.attempts.take(socket.remoteAddress ?? '')) return tooManyRequests();
+    if (!this.takeAttempt(socket.remoteAddress ?? '')) return tooManyRequests();
     const mistake = headerMistake(headers.authorization);
     return unauthorized(mistake === null ? 'invalid token' : `invalid token: ${mistake}`);
   }

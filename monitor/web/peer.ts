@@ -1,8 +1,7 @@
 /** Where a request comes from: this computer, possibly another one, or another site's page. */
 
 import type { IncomingMessage } from 'node:http';
-import type { Socket } from 'node:net';
-import { isIP } from 'node:net';
+import { isIP, type Socket } from 'node:net';
 import { PAGE_HEADER } from '../view/wire.ts';
 
 const LOOPBACK_ADDRESS = /^(?:::1$|(?:::ffff:)?127\.)/;
@@ -50,12 +49,8 @@ export function checkHostAndOrigin(
   if (page === host) return null;
   // A proxy may rewrite `Host` or omit the port, but `Origin` has the public name.
   if (page !== null && names.some((one) => one.toLowerCase() === nameOf(page))) return null;
-  return (
-    `requests from ${page ?? 'another site'} are not allowed` +
-    (page === null
-      ? ''
-      : `; if that is your reverse proxy, start the monitor with --name ${nameOf(page)}`)
-  );
+  if (page === null) return 'requests from another site are not allowed';
+  return `requests from ${page} are not allowed; if that is your reverse proxy, start the monitor with --name ${nameOf(page)}`;
 }
 
 /** Includes the port, if there is one. */

@@ -10,7 +10,7 @@ import { HISTORY_ROUTES, sendTrace } from './history-routes.ts';
 import type { LiveStreams } from './live-streams.ts';
 import type { WebMonitor } from './monitor-port.ts';
 import { membersOf, ParameterError, rejectUnknownParameters, spanOf } from './parameters.ts';
-import { RateLimit } from './rate-limit.ts';
+import { rateLimit } from './rate-limit.ts';
 import { type HttpResponse, json, refusal, tooManyRequests } from './response.ts';
 import { cookieHeaders } from './session.ts';
 
@@ -109,9 +109,9 @@ function answerSession(
 
 function commandRoute(options: RouteOptions): Route['answer'] {
   const { monitor } = options;
-  const limit = new RateLimit(COMMAND_LIMIT.burst, COMMAND_LIMIT.perSecond, () => monitor.wallMs());
+  const take = rateLimit(COMMAND_LIMIT.burst, COMMAND_LIMIT.perSecond, () => monitor.wallMs());
   return ({ request, client }) =>
-    limit.take(client.name!) ? answerCommand(options, request, client) : tooManyRequests();
+    take(client.name!) ? answerCommand(options, request, client) : tooManyRequests();
 }
 
 function traceRoute(monitor: WebMonitor): (queries: Queries, exchange: Exchange) => Answer {
