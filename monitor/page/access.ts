@@ -12,6 +12,7 @@ import {
   type CommandAnswer,
   type CommandRequest,
   PAGE_HEADER,
+  parseJson,
   type Session,
 } from '../view/wire.ts';
 import { errorOf, failed, interpretResponse } from './command-answer.ts';
@@ -183,12 +184,8 @@ function sessionOf(reply: Reply | null): Session | Failure {
   if (reply === null) return { why: NOT_RESPONDING, isRefusal: false };
   const why = errorOf(reply.text);
   if (why !== null) return { why, isRefusal: true };
-  try {
-    const answer = JSON.parse(reply.text) as Session;
-    if (reply.status === 200 && 'access' in answer) return answer;
-  } catch {
-    // Reported below.
-  }
+  const answer: Session = Object(parseJson(reply.text));
+  if (reply.status === 200 && 'access' in answer) return answer;
   return { why: NOT_RESPONDING, isRefusal: false };
 }
 

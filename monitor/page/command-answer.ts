@@ -1,5 +1,5 @@
 /** Interprets the monitor's HTTP responses to commands. */
-import type { CommandAnswer } from '../view/wire.ts';
+import { type CommandAnswer, parseJson } from '../view/wire.ts';
 
 const STATUS_TEXTS: Readonly<Record<number, string>> = {
   401: 'invalid token',
@@ -12,13 +12,8 @@ const STATUS_TEXTS: Readonly<Record<number, string>> = {
 export function interpretResponse(status: number, text: string): CommandAnswer {
   const { ok, error, warning } = bodyOf(text);
   if (status === 200) {
-    if (ok === true)
-      return {
-        schemaVersion: 1,
-        ok: true,
-        error: null,
-        ...(typeof warning === 'string' && { warning }),
-      };
+    const caveat = typeof warning === 'string' && { warning };
+    if (ok === true) return { schemaVersion: 1, ok, error: null, ...caveat };
     return failed(error ?? (ok === false ? 'refused' : 'unexpected response from the monitor'));
   }
   return failed(error ?? STATUS_TEXTS[status] ?? `the monitor returned HTTP ${status}`);
@@ -33,15 +28,7 @@ export function errorOf(text: string): string | null {
   return bodyOf(text).error;
 }
 
-function bodyOf(text: string): {
-  readonly ok?: unknown;
-  readonly warning?: unknown;
-  readonly error: string | null;
-} {
-  try {
-    const { ok, error, warning } = JSON.parse(text) as Record<string, unknown>;
-    return { ok, warning, error: typeof error === 'string' && error !== '' ? error : null };
-  } catch {
-    return { error: null };
-  }
+function bodyOf(text: string) {
+  const { ok, error, warning }: Record<string, unknown> = Object(parseJson(text));
+  return { ok, warning, error: typeof error === 'string' && error !== '' ? error : null };
 }

@@ -7,9 +7,10 @@
  * reconnect, which brings a new snapshot. Time and the socket are injected, so this needs no
  * browser.
  */
+
 import { applyDelta } from '../view/apply.ts';
 import type { SwarmView } from '../view/view.ts';
-import type { HistoryEvent, MonitorMessage } from '../view/wire.ts';
+import { type HistoryEvent, type MonitorMessage, parseJson } from '../view/wire.ts';
 
 /** After this long without a message, the view is not live. */
 const SILENT_AFTER_MS = 3000;
@@ -209,12 +210,6 @@ export class LiveFeed {
 }
 
 function messageOf(text: string): MonitorMessage | null {
-  try {
-    const value: unknown = JSON.parse(text);
-    return typeof value === 'object' && value !== null && 'type' in value
-      ? (value as MonitorMessage)
-      : null;
-  } catch {
-    return null;
-  }
+  const value = Object(parseJson(text));
+  return 'type' in value ? value : null;
 }

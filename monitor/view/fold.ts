@@ -13,7 +13,14 @@ import { caveatOf, type PlannedCommand } from './fold/caveats.ts';
 import { conditionsOf, HostileInput } from './fold/conditions.ts';
 import { Figures } from './fold/figures.ts';
 import { settleMembership } from './fold/membership.ts';
-import { checkRetainedAge, forgetPresence, isAwaited, noteSignOfLife, takeAcknowledgment, updatePresence } from './fold/presence.ts';
+import {
+  checkRetainedAge,
+  forgetPresence,
+  isAwaited,
+  noteSignOfLife,
+  takeAcknowledgment,
+  updatePresence,
+} from './fold/presence.ts';
 import { forgetQueued } from './fold/queues.ts';
 import { Registry, type RegistryOptions } from './fold/registry.ts';
 import { settle } from './fold/settle.ts';
@@ -26,7 +33,16 @@ import { settleWaiting } from './fold/waiting.ts';
 import { checkWaitForGap, forgetRequests, waitStartsMs } from './fold/waits.ts';
 import type { Changes, FoldRecords, Recollection } from './records.ts';
 import type { Measurement, Telemetry } from './telemetry.ts';
-import type { AlarmView, BrokerView, FiguresView, MonitorView, PadView, RobotView, SwarmView, ZoneView } from './view.ts';
+import type {
+  AlarmView,
+  BrokerView,
+  FiguresView,
+  MonitorView,
+  PadView,
+  RobotView,
+  SwarmView,
+  ZoneView,
+} from './view.ts';
 import type { HistoryFrame } from './wire.ts';
 
 export interface FoldOptions extends AlarmOptions, RegistryOptions {

@@ -17,6 +17,9 @@ import type {
   ZoneView,
 } from './view.ts';
 
+// The page may not import `src` itself.
+export { parseJson } from '../../src/common/json.ts';
+
 export type MonitorMessage = Snapshot | Delta | Tick | LiveEvents;
 
 export interface Snapshot {

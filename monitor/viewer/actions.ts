@@ -18,29 +18,18 @@ export interface ViewState {
   readonly chosen: Moment | null;
 }
 
-interface ActionContext {
+interface ViewedModel {
   readonly data: ModelIndex;
-  readonly shown: FilteredModel;
-  /** The full time range that can be viewed. */
-  readonly whole: Span;
   readonly look: ViewState;
 }
 
-export type Action =
-  | 'in'
-  | 'out'
-  | 'earlier'
-  | 'later'
-  | 'much-earlier'
-  | 'much-later'
-  | 'whole'
-  | 'start'
-  | 'end'
-  | 'wrong'
-  | 'closer'
-  | 'next'
-  | 'previous'
-  | 'clear';
+interface ActionContext extends ViewedModel {
+  readonly shown: FilteredModel;
+  /** The full time range that can be viewed. */
+  readonly whole: Span;
+}
+
+export type Action = keyof ReturnType<typeof actionsIn>;
 
 export const KEYS: Readonly<Record<string, Action>> = {
   '+': 'in',
@@ -67,23 +56,21 @@ const CLOSER = 6;
 const CLOSE_MS = 5000;
 
 /** The selected line; -1 for none. */
-export function selectedLine({
-  data,
-  look: { chosen },
-}: Pick<ActionContext, 'data' | 'look'>): number {
+export function selectedLine({ data, look: { chosen } }: ViewedModel): number {
   return chosen === null ? -1 : data.lineOf(chosen);
 }
 
 /** Selects a line and brings it into view; -1 selects none. */
-export function selectLine(
-  { data, look }: Pick<ActionContext, 'data' | 'look'>,
-  line: number,
-): ViewState {
+export function selectLine({ data, look }: ViewedModel, line: number): ViewState {
   if (line < 0) return { ...look, chosen: null };
   return { view: revealTime(look.view, data.atMs[line]!), chosen: data.momentOf(line) };
 }
 
 export function applyAction(scene: ActionContext, action: Action): ViewState {
+  return actionsIn(scene)[action]();
+}
+
+function actionsIn(scene: ActionContext) {
   const { data, shown, whole, look } = scene;
   const { view, chosen } = look;
   const show = (next: Span): ViewState => ({ view: next, chosen });
@@ -91,36 +78,22 @@ export function applyAction(scene: ActionContext, action: Action): ViewState {
   const chosenMs = data.atMs[line] ?? Number.NaN;
   // Zoom around the selected line if it is visible, otherwise around the centre.
   const anchorMs = chosenMs >= view.fromMs && chosenMs <= view.toMs ? chosenMs : middleOf(view);
-  switch (action) {
-    case 'in':
-      return show(zoomSpan(view, 1 / ZOOM, anchorMs));
-    case 'out':
-      return show(zoomSpan(view, ZOOM, anchorMs));
-    case 'closer':
-      return show(spanAround(anchorMs, Math.min(lengthOf(view) / CLOSER, CLOSE_MS)));
-    case 'earlier':
-      return show(panSpan(view, -0.25));
-    case 'later':
-      return show(panSpan(view, 0.25));
-    case 'much-earlier':
-      return show(panSpan(view, -0.9));
-    case 'much-later':
-      return show(panSpan(view, 0.9));
-    case 'whole':
-      return show({ fromMs: whole.fromMs, toMs: whole.toMs });
-    case 'start':
-      return show({ fromMs: whole.fromMs, toMs: whole.fromMs + lengthOf(view) });
-    case 'end':
-      return show({ fromMs: whole.toMs - lengthOf(view), toMs: whole.toMs });
-    case 'next':
-      return selectLine(scene, lineAtOffset(shown, line, 1));
-    case 'previous':
-      return selectLine(scene, lineAtOffset(shown, line, -1));
-    case 'clear':
-      return selectLine(scene, -1);
-    case 'wrong':
-      return jumpToViolation(scene, line);
-  }
+  return {
+    in: () => show(zoomSpan(view, 1 / ZOOM, anchorMs)),
+    out: () => show(zoomSpan(view, ZOOM, anchorMs)),
+    closer: () => show(spanAround(anchorMs, Math.min(lengthOf(view) / CLOSER, CLOSE_MS))),
+    earlier: () => show(panSpan(view, -0.25)),
+    later: () => show(panSpan(view, 0.25)),
+    'much-earlier': () => show(panSpan(view, -0.9)),
+    'much-later': () => show(panSpan(view, 0.9)),
+    whole: () => show({ fromMs: whole.fromMs, toMs: whole.toMs }),
+    start: () => show({ fromMs: whole.fromMs, toMs: whole.fromMs + lengthOf(view) }),
+    end: () => show({ fromMs: whole.toMs - lengthOf(view), toMs: whole.toMs }),
+    next: () => selectLine(scene, lineAtOffset(shown, line, 1)),
+    previous: () => selectLine(scene, lineAtOffset(shown, line, -1)),
+    clear: () => selectLine(scene, -1),
+    wrong: () => jumpToViolation(scene, line),
+  };
 }
 
 /** The line `rows` rows below `line` in the filtered transcript, clamped to its ends. */

@@ -1,4 +1,4 @@
-/** The labels of the filter checkboxes. A name without a label is shown as it is. */
+/** The labels of the filter checkboxes and the legend. A name without a label is shown as it is. */
 
 import type { RecordName } from '../../src/runtime/trace.ts';
 

@@ -17,41 +17,30 @@ export const GROUPS = [
 
 export type KindGroup = (typeof GROUPS)[number]['id'];
 
-const GROUP_OF: Readonly<Record<MessageKind, KindGroup>> = {
-  request: 'asking',
-  forecast: 'asking',
-  deadline: 'asking',
-  obstructed: 'asking',
-  resting: 'asking',
-  waiting: 'asking',
-  token: 'token',
-  hold: 'token',
-  passed: 'token',
-  stuck: 'token',
-  enter: 'admission',
-  admit: 'admission',
-  refuse: 'admission',
-  exit: 'admission',
-  present: 'admission',
-  docking: 'admission',
-  moved: 'admission',
-  whereabouts: 'admission',
-  mandate: 'admission',
-  recall: 'admission',
-  election: 'election',
-  answer: 'election',
-  claim: 'election',
-  vote: 'election',
-  coordinator: 'election',
-  beat: 'beat',
-  closed: 'beat',
-  hello: 'joining',
-  welcome: 'joining',
-  change: 'joining',
-  have: 'joining',
-  history: 'joining',
-  copy: 'joining',
-};
+const KINDS = {
+  asking: ['request', 'forecast', 'deadline', 'obstructed', 'resting', 'waiting'],
+  token: ['token', 'hold', 'passed', 'stuck'],
+  admission: [
+    'enter',
+    'admit',
+    'refuse',
+    'exit',
+    'present',
+    'docking',
+    'moved',
+    'whereabouts',
+    'mandate',
+    'recall',
+  ],
+  election: ['election', 'answer', 'claim', 'vote', 'coordinator'],
+  beat: ['beat', 'closed'],
+  joining: ['hello', 'welcome', 'change', 'have', 'history', 'copy'],
+} as const satisfies Record<KindGroup, readonly MessageKind[]>;
+
+/** This fails to compile if a kind is in no group. */
+const GROUP_OF: Readonly<Record<MessageKind, KindGroup>> = Object.fromEntries(
+  GROUPS.flatMap(({ id }) => KINDS[id].map((kind) => [kind, id])),
+) as Record<(typeof KINDS)[KindGroup][number], KindGroup>;
 
 /** An unknown kind, from a newer version, goes into the last group. */
 export function groupOf(kind: string): KindGroup {

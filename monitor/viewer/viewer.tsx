@@ -5,11 +5,13 @@
  * The monitor's page uses it for the monitor's history, and simulator reports for a whole run. The
  * parent component owns the view state and may clamp it.
  */
+
 import { useCallback, useMemo, useState } from 'preact/hooks';
 import { type Action, applyAction, selectedLine, selectLine, type ViewState } from './actions.ts';
 import { Canvas } from './canvas.tsx';
 import { Diagram } from './diagram.tsx';
 import { AXIS_PX, drawAxis } from './draw-time.ts';
+import { filterLabel } from './filter-labels.ts';
 import { DEFAULT_FILTER, FilteredModel } from './filtered-model.ts';
 import { Filters } from './filters.tsx';
 import { GROUPS } from './kinds.ts';
@@ -139,7 +141,7 @@ function Legend({ known, sorts }: Pick<Model, 'known' | 'sorts'>) {
                 d={MARKERS[id].outline}
               />
             </svg>
-            {MARKERS[id].name}
+            {filterLabel('event', id)}
           </li>
         ))}
       </ul>

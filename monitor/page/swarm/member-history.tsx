@@ -7,10 +7,10 @@ import { AlarmHelp } from '../manual-link.tsx';
 import { MemberLink, useName } from '../member-name.tsx';
 import { type Range, RangeButtons } from '../range-buttons.tsx';
 import { store, useView } from '../store.ts';
+import { DAY_MS, useRecent } from '../timeline/use-history-query.ts';
 import { Age, Moment } from './ages.tsx';
 import { BatteryChart } from './battery-chart.tsx';
 import { ChargeCount } from './charges.tsx';
-import { DAY_MS, useRecent } from './use-recent.ts';
 
 const RANGES = [
   { name: '1 h', lengthMs: DAY_MS / 24 },

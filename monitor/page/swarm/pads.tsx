@@ -12,6 +12,7 @@ import { MemberLink, useName } from '../member-name.tsx';
 import { memberHash } from '../route.ts';
 import { useView, useViewEachSecond } from '../store.ts';
 import { Table } from '../table.tsx';
+import { DAY_MS, useRecent } from '../timeline/use-history-query.ts';
 import { Age, Expected, Moment } from './ages.tsx';
 import { Battery } from './battery.tsx';
 import { ChargeCount } from './charges.tsx';
@@ -21,7 +22,6 @@ import { Phase } from './phase.tsx';
 import { pageOf } from './robot-order.ts';
 import { softwareText } from './software.tsx';
 import { statusLabel, vacancyLabel } from './status.ts';
-import { DAY_MS, useRecent } from './use-recent.ts';
 import { WaitReason } from './wait-reason.tsx';
 import './pads.css';
 

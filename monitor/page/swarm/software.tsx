@@ -6,9 +6,9 @@ import { outdatedMembers } from '../../view/outdated.ts';
 import type { MemberView } from '../../view/view.ts';
 import { Fix } from '../manual-link.tsx';
 import { store, useView, useViewEachSecond } from '../store.ts';
+import { DAY_MS } from '../timeline/use-history-query.ts';
 import { Moment } from './ages.tsx';
 import { Fact } from './facts.tsx';
-import { DAY_MS } from './use-recent.ts';
 
 const MAX_NOTICES = 4;
 

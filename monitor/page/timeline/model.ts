@@ -175,10 +175,7 @@ function gapLane(gaps: readonly HistoryGap[], nowMs: number, lineOf: (of: object
     help: 'The time that the monitor missed.',
     bars: gaps.map((gap) => ({
       ...lasting(gap.fromMs, gap.untilMs, nowMs),
-      row: 0,
       paint: 'down',
-      index: 0,
-      strength: 1,
       label: 'no data',
       words: gapText(gap),
       line: lineOf(gap),
@@ -200,8 +197,6 @@ function alarmLane(
       ...spans[index]!,
       row: rows[index]!,
       paint: alarm.severity === 'critical' ? 'wrong' : 'warning',
-      index: 0,
-      strength: 1,
       label: alarm.text,
       words: `${alarm.text} (${alarmLength(alarm)})`,
       line: lineOf(alarm),
@@ -225,10 +220,8 @@ function leaderLanes({ answer, view, selection, nowMs }: TimelineInput): Lane[] 
       help: 'The robot that leads the zone. The color changes with each election.',
       bars: epochs.map(({ epoch, leader, fromMs, untilMs }) => ({
         ...lasting(fromMs, untilMs, nowMs),
-        row: 0,
         paint: 'epoch',
         index: epoch,
-        strength: 1,
         label: leader === null ? 'unknown' : namesOf(view)(leader),
         words: `${leader === null ? 'an unknown robot' : namesOf(view)(leader)} is the leader (${formatLength(fromMs, untilMs)})`,
         line: -1,
@@ -241,18 +234,17 @@ function stayBar(stay: HistoryStay, nowMs: number, line: number, nameOf: NameOf)
   const { robot, fromMs, untilMs } = stay;
   return {
     ...lasting(fromMs, untilMs, nowMs),
-    row: 0,
     paint: 'robot',
     index: numberIn(robot),
-    strength: 1,
     label: nameOf(robot),
     words: `${nameOf(robot)} ${withNames(describeStay(stay), nameOf)}`,
     line,
   };
 }
 
-function lasting(fromMs: number, untilMs: number | null, nowMs: number): Span {
-  return { fromMs, toMs: untilMs ?? Math.max(nowMs, fromMs) };
+/** The span of a bar, with the defaults of its other numbers. */
+function lasting(fromMs: number, untilMs: number | null, nowMs: number) {
+  return { fromMs, toMs: untilMs ?? Math.max(nowMs, fromMs), row: 0, index: 0, strength: 1 };
 }
 
 function formatLength(fromMs: number, untilMs: number | null): string {
@@ -270,14 +262,8 @@ function describeStay(stay: HistoryStay): string {
   const { pad, battery, fromMs, untilMs } = stay;
   if (untilMs === null) return `still on ${pad}`;
   const [before = null, after = null] = battery ?? [];
-  return chargeText({
-    pad,
-    before,
-    after,
-    lengthMs: untilMs - fromMs,
-    isPartial: isPartial(stay),
-    reason: null,
-  });
+  const length = { lengthMs: untilMs - fromMs, isPartial: isPartial(stay) };
+  return chargeText({ pad, before, after, ...length, reason: null });
 }
 
 function stayItem(stay: HistoryStay): Item {

@@ -5,6 +5,7 @@
  * to superseded requests are dropped.
  */
 
+import { useComputed } from '@preact/signals';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { errorMessage } from '../../view/format.ts';
 import { store } from '../store.ts';
@@ -54,4 +55,24 @@ export function useHistoryQuery<T>(path: string | null): HistoryQuery<T> {
     };
   }, [path, round, store.reconnects.value]);
   return { ...state, again: () => setRound((before) => before + 1) };
+}
+
+const POLL_MS = 10_000;
+export const DAY_MS = 86_400_000;
+
+/**
+ * Polls a history query over a range that ends now.
+ *
+ * @param query the route and its other parameters, such as `charges?pad=p1`; null fetches nothing
+ * @param earliestMs shortens the range, which gives a series a finer resolution
+ */
+export function useRecent<T>(
+  query: string | null,
+  lengthMs: number,
+  earliestMs = 0,
+): HistoryQuery<T> {
+  const toMs = useComputed(() => Math.ceil(store.nowMs.value / POLL_MS) * POLL_MS).value;
+  const fromMs = Math.min(toMs, Math.max(toMs - lengthMs, earliestMs));
+  const range = `${query?.includes('?') ? '&' : '?'}from=${fromMs}&to=${toMs}`;
+  return useHistoryQuery<T>(query === null ? null : `api/history/${query}${range}`);
 }

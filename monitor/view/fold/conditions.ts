@@ -4,10 +4,10 @@
  * member.
  */
 
-import { DROP_REASONS } from '../telemetry.ts';
 import { advise, FLASH_ALL } from '../../../src/protocol/fix.ts';
 import type { AlarmCode } from '../../../src/protocol/index.ts';
 import type { MonitorCode } from '../alarm-records.ts';
+import { DROP_REASONS } from '../telemetry.ts';
 import type { AlarmContext, ExpiringCertificate } from './alarm-context.ts';
 import { bridgeDown } from './bridge-conditions.ts';
 import { type Condition, condition } from './condition.ts';
@@ -16,7 +16,16 @@ import { leftBehind } from './left-behind.ts';
 import { isInMaintenance, UPDATE_REASON } from './maintenance-steps.ts';
 import { clockDrift, ownAlarms } from './member-conditions.ts';
 import { offlineCondition, outageCondition } from './offline-conditions.ts';
-import { longStay, mixedUpPads, noCharge, outOfService, overlap, stalledQueue, updateMixUps, updateStall } from './pad-conditions.ts';
+import {
+  longStay,
+  mixedUpPads,
+  noCharge,
+  outOfService,
+  overlap,
+  stalledQueue,
+  updateMixUps,
+  updateStall,
+} from './pad-conditions.ts';
 import { unansweredRobot, unansweringPad, updatePassedOver } from './radio-conditions.ts';
 import { alarmOf, NEW_CARD_CODES } from './take-alarms.ts';
 import { unheardRobots } from './unheard-robots.ts';

@@ -12,8 +12,22 @@ import type { LinkStatus, Position } from '../../../src/runtime/member-state.ts'
 import type { WaitReport } from '../../../src/runtime/reason-text.ts';
 import type { ProgramError } from '../../../src/runtime/software.ts';
 import type { AlarmId } from '../alarm-records.ts';
-import type { MemberKind, PadReport, Reported, ReportedPhase, ReportedService } from '../telemetry.ts';
-import type { HealthView, OccupantView, PadView, ReportedAlarm, SoftwareView, WaitingView, WaitView } from '../view.ts';
+import type {
+  MemberKind,
+  PadReport,
+  Reported,
+  ReportedPhase,
+  ReportedService,
+} from '../telemetry.ts';
+import type {
+  HealthView,
+  OccupantView,
+  PadView,
+  ReportedAlarm,
+  SoftwareView,
+  WaitingView,
+  WaitView,
+} from '../view.ts';
 import { ClockEstimator } from './clock.ts';
 
 export type FencePair = readonly [epoch: number, counter: number];

@@ -106,10 +106,7 @@ export function leftBehind(pad: PadFacts, zone: ZoneAnalysis): Condition | null 
   // The robot's own alarm came first, and already names the pad or a corridor that leads to it.
   const isKnown =
     facts !== undefined && (pad.lastOn.has(facts.id) || (facts.isDown && facts.corridors.size > 0));
-  const isDisputed =
-    facts?.isLive &&
-    !isKnown &&
-    (facts.place === 'away' || facts.stay !== null);
+  const isDisputed = facts?.isLive && !isKnown && (facts.place === 'away' || facts.stay !== null);
   return condition(LEFT_ON_PAD, pad, {
     text: `${robot ?? 'A robot'} may still be ${pad.corridor ? `in corridor ${id}` : `on pad ${id} or in front of it`}`,
     fix: advise`Switch ${robot ?? 'that robot'} on, or move it out of the way and run ${roost('release', id, robot)}.`,

@@ -7,7 +7,14 @@ import { ON_PAD_CODES, STRANDED_CODES } from '../alarm-traits.ts';
 import { formatList } from '../format.ts';
 import { blameBridge } from './bridge-conditions.ts';
 import { type Condition, condition, type Finding } from './condition.ts';
-import { type ListedAlarm, type Member, type MemberFacts, nameOf, type PadFacts, type RobotFacts } from './facts.ts';
+import {
+  type ListedAlarm,
+  type Member,
+  type MemberFacts,
+  nameOf,
+  type PadFacts,
+  type RobotFacts,
+} from './facts.ts';
 import { isAccountedFor } from './left-behind.ts';
 import { alarmOf, FAILED_TURN_CODES, faultOrAlarmIds } from './take-alarms.ts';
 import type { ZoneAnalysis } from './zone-analysis.ts';

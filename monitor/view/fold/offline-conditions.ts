@@ -7,7 +7,14 @@ import { isPassive } from '../guards.ts';
 import { CATCH_UP_MS } from '../records.ts';
 import type { AlarmContext } from './alarm-context.ts';
 import { type Condition, condition, type Finding } from './condition.ts';
-import { type Member, type MemberFacts, nameOf, type PadFacts, type RobotFacts, type ZoneFacts } from './facts.ts';
+import {
+  type Member,
+  type MemberFacts,
+  nameOf,
+  type PadFacts,
+  type RobotFacts,
+  type ZoneFacts,
+} from './facts.ts';
 import { recordsOf } from './left-behind.ts';
 import { UPDATE_REASON } from './maintenance-steps.ts';
 import { downSinceMs, gatewayOf, RECOVERY_MS, TOGETHER_MS, wasHeard } from './presence.ts';

@@ -7,7 +7,14 @@
 
 import type { EventRecord } from '../../../src/runtime/trace.ts';
 import type { MemberState } from '../telemetry.ts';
-import { type ExpectedMember, type Member, type MemberFacts, PadFacts, RobotFacts, ZoneFacts } from './facts.ts';
+import {
+  type ExpectedMember,
+  type Member,
+  type MemberFacts,
+  PadFacts,
+  RobotFacts,
+  ZoneFacts,
+} from './facts.ts';
 import { Names } from './names.ts';
 import { StayRecords } from './stay-records.ts';
 

@@ -8,7 +8,15 @@
 
 import { isPassive } from '../guards.ts';
 import { isAtPadPhase, isOffPadPhase, isStrandedAtPad } from '../members.ts';
-import { compareFences, type FencePair, isSameFence, type MemberFacts, type PadFacts, type ReportedStay, type RobotFacts } from './facts.ts';
+import {
+  compareFences,
+  type FencePair,
+  isSameFence,
+  type MemberFacts,
+  type PadFacts,
+  type ReportedStay,
+  type RobotFacts,
+} from './facts.ts';
 import { mayPrecede } from './message-order.ts';
 import type { EventArrival, Registry, StateArrival } from './registry.ts';
 import { recordLength } from './stay-lengths.ts';

@@ -11,7 +11,15 @@ import { noteEventArrival } from './presence.ts';
 import { type EventArrival, isOfRobot, markPadsDirty } from './registry.ts';
 import { setLeader, takeBodyReport, takeBootOrStop, takeExitReason } from './reports.ts';
 import { dropLengths } from './stay-lengths.ts';
-import { countEntry, endStay, isElsewhere, noteElsewhere, stayByExit, stayByLease, takeRelease } from './stays.ts';
+import {
+  countEntry,
+  endStay,
+  isElsewhere,
+  noteElsewhere,
+  stayByExit,
+  stayByLease,
+  takeRelease,
+} from './stays.ts';
 import { dropAlarms, takeAlarmEvent } from './take-alarms.ts';
 import { applyTokenReport, setGrant } from './token.ts';
 import { noteAdmission, noteRequest } from './visits.ts';

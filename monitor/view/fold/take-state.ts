@@ -6,9 +6,23 @@ import { isMaintenanceStep, noteMaintenance, STEP_MS } from './maintenance-steps
 import { noteStateOrder } from './message-order.ts';
 import { type Availability, noteStateArrival, setOnline } from './presence.ts';
 import { isOfRobot, markPadsDirty, type Registry, type StateArrival } from './registry.ts';
-import { endClaims, noteNewBoot, takeCommon, takeFrames, takePad, takeRobot, takeSoftware } from './reports.ts';
+import {
+  endClaims,
+  noteNewBoot,
+  takeCommon,
+  takeFrames,
+  takePad,
+  takeRobot,
+  takeSoftware,
+} from './reports.ts';
 import { dropOutdatedLengths } from './stay-lengths.ts';
-import { forgetStayClock, placeByLastAlarm, placeByRetainedState, recordByState, stayByState } from './stays.ts';
+import {
+  forgetStayClock,
+  placeByLastAlarm,
+  placeByRetainedState,
+  recordByState,
+  stayByState,
+} from './stays.ts';
 import { dropAlarms, takeAlarms } from './take-alarms.ts';
 import { applyPadReports, recomputeToken } from './token.ts';
 import { noteVisit } from './visits.ts';

@@ -9,7 +9,14 @@ import { compareIds, formatList } from '../format.ts';
 import { isPassive, robotsAccept } from '../guards.ts';
 import { isStrandedAtPad } from '../members.ts';
 import type { AlarmContext, RobotRules, ZoneRules } from './alarm-context.ts';
-import { type Member, type MemberFacts, nameOf, type PadFacts, type RobotFacts, type ZoneFacts } from './facts.ts';
+import {
+  type Member,
+  type MemberFacts,
+  nameOf,
+  type PadFacts,
+  type RobotFacts,
+  type ZoneFacts,
+} from './facts.ts';
 import { downSinceMs, wasHeard } from './presence.ts';
 import { lastOccupantOf } from './stays.ts';
 import { alarmOf, deadPadOf, faultOrAlarmIds } from './take-alarms.ts';

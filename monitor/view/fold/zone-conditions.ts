@@ -10,7 +10,13 @@ import { isPassive, robotsAccept } from '../guards.ts';
 import { isOnCable } from '../members.ts';
 import { CATCH_UP_MS } from '../records.ts';
 import { type Condition, condition, type Finding } from './condition.ts';
-import { type MemberFacts, nameOf, type PadFacts, type RobotFacts, type ZoneFacts } from './facts.ts';
+import {
+  type MemberFacts,
+  nameOf,
+  type PadFacts,
+  type RobotFacts,
+  type ZoneFacts,
+} from './facts.ts';
 import { HEARING_MS } from './reports.ts';
 import { alarmOf, DEFECT_CODES, FORK_CODE, LINK_CODES, SUSPECT_PAD_CODES } from './take-alarms.ts';
 import type { ZoneAnalysis } from './zone-analysis.ts';
