@@ -92,10 +92,8 @@ export function Shell({ route }: { readonly route: ReadonlySignal<Route> }) {
   );
 }
 
-const THEME_LABELS = { system: 'auto', light: 'light', dark: 'dark' } as const;
-
 function ThemeButton() {
-  const word = THEME_LABELS[themeChoice.value];
+  const word = themeChoice.value === 'system' ? 'auto' : themeChoice.value;
   return (
     <button type="button" class="quiet" onClick={cycleTheme}>
       Theme<span class="wide">: {word}</span>

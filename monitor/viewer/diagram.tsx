@@ -5,26 +5,19 @@
 import { useCallback, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { type Action, KEYS } from './actions.ts';
 import { Canvas } from './canvas.tsx';
-import type { DrawContext } from './draw-context.ts';
 import { drawFrames, MANY_FRAMES } from './draw-frames.ts';
 import { drawMarkers, drawMembers } from './draw-members.ts';
 import { drawBatteries, drawGrid } from './draw-time.ts';
-import type { FilteredModel } from './filtered-model.ts';
 import { listenToGestures } from './gestures.ts';
 import { heightOf, layoutOf, memberLines, rowTop, type Strip } from './layout.ts';
 import type { Bar } from './model.ts';
-import { lowerBound, type ModelIndex } from './model-index.ts';
+import { lowerBound } from './model-index.ts';
 import { lineText } from './sentences.ts';
 import { panSpan, type Span, zoomSpan } from './span.ts';
-import type { Surface } from './surface.ts';
-import type { Theme } from './theme.ts';
+import type { DrawContext, Surface } from './surface.ts';
 import { timeText } from './times.ts';
 
-interface Props {
-  readonly data: ModelIndex;
-  readonly shown: FilteredModel;
-  readonly theme: Theme;
-  readonly view: Span;
+interface Props extends Pick<DrawContext, 'data' | 'shown' | 'theme' | 'view'> {
   /** The selected line, or -1. */
   readonly line: number;
   readonly widthPx: number;
@@ -65,12 +58,8 @@ export function Diagram(props: Props) {
     const hit = surface.current.find(x, y);
     const tooltip = hit && (hit.tooltip === '' ? lineText(data, hit.line) : hit.tooltip);
     const stepMs = Math.min(100, (view.toMs - view.fromMs) / 1000);
-    return {
-      x,
-      y,
-      time: timeText(surface.current.timeAt(x), data.model.offsetMs, stepMs),
-      tooltip,
-    };
+    const time = timeText(surface.current.timeAt(x), data.model.offsetMs, stepMs);
+    return { x, y, time, tooltip };
   };
   const press = (event: PointerEvent) => {
     const box = stage.current!.getBoundingClientRect();
@@ -155,10 +144,8 @@ function Pointer({ x, y, time, tooltip, widthPx }: Pointed & { readonly widthPx:
   );
 }
 
-interface GutterProps {
-  readonly data: ModelIndex;
+interface GutterProps extends Pick<DrawContext, 'data' | 'lines'> {
   readonly strips: readonly Strip[];
-  readonly lines: readonly (number | null)[];
   onFold(id: string): void;
 }
 

@@ -4,8 +4,8 @@
  * histograms of sent and lost frames replace them.
  */
 
-import type { DrawContext } from './draw-context.ts';
 import type { OutcomeGroup } from './model.ts';
+import type { DrawContext } from './surface.ts';
 
 const RANK = 2;
 /** Above this many frames in the window, histograms replace the arrows. */
@@ -22,17 +22,12 @@ export function drawFrames(sheet: DrawContext, frames: readonly number[], chosen
   }
   const dimmed = frames.includes(chosen);
   for (const frame of frames)
-    if (frame !== chosen) drawFrame(sheet, frame, dimmed ? 0.3 : 1, { isChosen: false });
-  if (dimmed) drawFrame(sheet, chosen, 1, { isChosen: true });
+    if (frame !== chosen) drawFrame(sheet, frame, dimmed ? 'dimmed' : 'plain');
+  if (dimmed) drawFrame(sheet, chosen, 'chosen');
   if (frames.length < FEW_FRAMES) drawKinds(sheet, frames);
 }
 
-function drawFrame(
-  sheet: DrawContext,
-  frame: number,
-  alpha: number,
-  { isChosen }: { isChosen: boolean },
-): void {
+function drawFrame(sheet: DrawContext, frame: number, look: 'plain' | 'dimmed' | 'chosen'): void {
   const { surface, theme, data, shown, lines } = sheet;
   const { arrivals, fates, frames, kinds } = data.model;
   const { context } = surface;
@@ -40,8 +35,8 @@ function drawFrame(
   if (y0 == null) return;
   const x0 = surface.x(frames.sentMs[frame]!);
   const line = data.lineOfFrame[frame]!;
-  context.globalAlpha = alpha;
-  context.lineWidth = isChosen ? 2.6 : 1.1;
+  context.globalAlpha = look === 'dimmed' ? 0.3 : 1;
+  context.lineWidth = look === 'chosen' ? 2.6 : 1.1;
   const colour = theme.of(kinds[frames.kind[frame]!]!.group);
   for (const arrival of data.arrivalsOf(frame)) {
     const to = arrivals.to[arrival]!;
@@ -58,7 +53,7 @@ function drawFrame(
   }
   context.fillStyle = colour;
   context.beginPath();
-  context.arc(x0, y0, isChosen ? 4 : 2.4, 0, 7);
+  context.arc(x0, y0, look === 'chosen' ? 4 : 2.4, 0, 7);
   context.fill();
   context.globalAlpha = 1;
   surface.hitBox(line, '', RANK + 1, x0 - 3, y0 - 3, 6, 6);

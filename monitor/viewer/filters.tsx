@@ -1,4 +1,5 @@
 /** Checkboxes that filter the viewer by frame kind, delivery outcome, member, fault and event. */
+
 import { useState } from 'preact/hooks';
 import { plural } from '../../src/common/format.ts';
 import { filterLabel } from './filter-labels.ts';
@@ -9,6 +10,7 @@ import {
   filterGroupsOf,
 } from './filtered-model.ts';
 import type { ModelIndex } from './model-index.ts';
+import { tint } from './theme.ts';
 
 interface Props {
   readonly data: ModelIndex;
@@ -28,66 +30,41 @@ export function Filters({ data, shown, onChoice }: Props) {
     onChoice({ ...choice, hidden });
   };
   const swatches = new Map(data.model.kinds.map(({ name, group }) => [`kind ${name}`, group]));
+  const boxesOf = ({ title, of, names }: FilterGroup) => {
+    const boxes = names.map((name) => `${of} ${name}`);
+    const isAnyHidden = boxes.some((box) => choice.hidden.has(box));
+    return (
+      <fieldset key={of}>
+        <legend>
+          {title}{' '}
+          {names.length > 2 && (
+            <button
+              type="button"
+              aria-label={`${title}: Toggle all`}
+              onClick={() => set(boxes, isAnyHidden)}
+            >
+              Toggle all
+            </button>
+          )}
+        </legend>
+        {boxes.map((box, index) => (
+          <label key={box}>
+            <input
+              type="checkbox"
+              checked={!choice.hidden.has(box)}
+              onChange={({ currentTarget }) => set([box], currentTarget.checked)}
+            />
+            {swatches.has(box) && <span class="v-dot" style={tint(swatches.get(box)!)} />}
+            {filterLabel(of, names[index]!)}
+          </label>
+        ))}
+      </fieldset>
+    );
+  };
   return (
     <details class="v-filters" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
       <summary>Filters{left > 0 && ` (${plural(left, 'member')} not shown)`}</summary>
-      {open &&
-        filterGroupsOf(data).map((group) => (
-          <Boxes
-            key={group.of}
-            group={group}
-            swatches={swatches}
-            hidden={choice.hidden}
-            onSet={set}
-          />
-        ))}
+      {open && filterGroupsOf(data).map(boxesOf)}
     </details>
-  );
-}
-
-interface BoxesProps {
-  readonly group: FilterGroup;
-  readonly swatches: ReadonlyMap<string, string>;
-  readonly hidden: ReadonlySet<string>;
-  onSet(boxes: readonly string[], on: boolean): void;
-}
-
-function Boxes({ group: { title, of, names }, swatches, hidden, onSet }: BoxesProps) {
-  const boxes = names.map((name) => `${of} ${name}`);
-  return (
-    <fieldset>
-      <legend>
-        {title}{' '}
-        {names.length > 2 && (
-          <button
-            type="button"
-            aria-label={`${title}: Toggle all`}
-            onClick={() =>
-              onSet(
-                boxes,
-                boxes.some((box) => hidden.has(box)),
-              )
-            }
-          >
-            Toggle all
-          </button>
-        )}
-      </legend>
-      {names.map((name, index) => {
-        const box = boxes[index]!;
-        const swatch = swatches.get(box);
-        return (
-          <label key={name}>
-            <input
-              type="checkbox"
-              checked={!hidden.has(box)}
-              onChange={({ currentTarget }) => onSet([box], currentTarget.checked)}
-            />
-            {swatch !== undefined && <span class={`v-dot v-${swatch}`} />}
-            {filterLabel(of, name)}
-          </label>
-        );
-      })}
-    </fieldset>
   );
 }

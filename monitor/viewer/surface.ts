@@ -2,7 +2,10 @@
  * A canvas at the screen's pixel density, with a time-to-pixel scale. It records what was drawn
  * where, for hit testing.
  */
+import type { FilteredModel } from './filtered-model.ts';
+import type { ModelIndex } from './model-index.ts';
 import { lengthOf, type Span } from './span.ts';
+import type { Theme } from './theme.ts';
 
 interface Hit {
   /** The line of the transcript, or -1. */
@@ -111,4 +114,15 @@ export class Surface {
     context.fillText(text, x, y);
     context.restore();
   }
+}
+
+/** The context that every drawing function receives. */
+export interface DrawContext {
+  readonly surface: Surface;
+  readonly theme: Theme;
+  readonly data: ModelIndex;
+  readonly shown: FilteredModel;
+  readonly view: Span;
+  /** The y coordinate of each member's line; null for hidden members. */
+  readonly lines: readonly (number | null)[];
 }

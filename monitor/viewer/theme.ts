@@ -48,6 +48,11 @@ export class Theme {
   }
 }
 
+/** The style that gives an element one of the colours in colours.css, as the variable `--of`. */
+export function tint(colour: string) {
+  return { '--of': `var(--${colour})` };
+}
+
 /** The opacity of a bar's colour. */
 function shareOf(strength: number): number {
   return 0.18 + 0.82 * strength;

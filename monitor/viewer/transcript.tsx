@@ -4,13 +4,15 @@
  * The list is virtualized. All rows have the same height, and only the visible ones of possibly
  * hundreds of thousands are in the DOM.
  */
+
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { lineAtOffset } from './actions.ts';
 import { Causality, type Relation } from './causality.ts';
-import { Details, RelationSymbol } from './details.tsx';
 import type { FilteredModel, FilterState } from './filtered-model.ts';
-import { LINE_TYPE, type ModelIndex } from './model-index.ts';
-import { countOutcomes, shortSentenceOf, whenOf } from './sentences.ts';
+import { LINE_TYPE, lowerBound, type ModelIndex } from './model-index.ts';
+import { countOutcomes, deliveriesOf, shortSentenceOf, whenOf } from './sentences.ts';
+import { tint } from './theme.ts';
+import { timeText } from './times.ts';
 import { useSize } from './use-size.ts';
 
 const ROW_PX = 24;
@@ -152,13 +154,18 @@ interface RowProps {
 function Row({ data, line, row, rows, isChosen, relation, onChoose }: RowProps) {
   const { model } = data;
   const member = data.memberOf(line);
+  const { kinds, frames, sorts, happenings } = model;
+  const kind = kinds[frames.kind[data.frameOf(line)] ?? -1];
+  const look = kind
+    ? data.what[line] === LINE_TYPE.arrival && 'v-arrival'
+    : `is-${sorts[happenings.sort[data.ref[line]!]!]!.name}`;
   const isFrame = data.what[line] === LINE_TYPE.frame && model.known === 'heard';
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: the list around it has the keys
     <div
       id={`v-row-${row}`}
-      class={`v-row ${classOf(data, line)}`}
-      style={{ top: `${row * ROW_PX}px` }}
+      class={look ? `v-row ${look}` : 'v-row'}
+      style={{ top: `${row * ROW_PX}px`, ...(kind && tint(kind.group)) }}
       role="option"
       tabIndex={-1}
       aria-selected={isChosen}
@@ -186,10 +193,125 @@ function OutcomeCounts({ data, frame }: { readonly data: ModelIndex; readonly fr
   );
 }
 
-function classOf(data: ModelIndex, line: number): string {
-  const { kinds, frames, sorts, happenings } = data.model;
+/** How many of the nearest concurrent lines are listed. */
+const NAMED = 4;
+
+interface DetailsProps {
+  readonly data: ModelIndex;
+  readonly causes: Causality;
+  readonly line: number;
+  /** The lines that pass the filters. */
+  readonly lines: readonly number[];
+  onChoose(line: number): void;
+}
+
+/** The details panel for the selected line: its causal relations and its frame's deliveries. */
+function Details(props: DetailsProps) {
+  const { data, line } = props;
+  const { model } = data;
   const frame = data.frameOf(line);
-  if (frame < 0) return `is-${sorts[happenings.sort[data.ref[line]!]!]!.name}`;
-  const { group } = kinds[frames.kind[frame]!]!;
-  return `v-${group}${data.what[line] === LINE_TYPE.arrival ? ' v-arrival' : ''}`;
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, so it must take the focus
+    <section class="v-details" tabIndex={0} aria-label="Selected event" aria-live="polite">
+      <p>
+        <strong>
+          {whenOf(data, line)} {data.nameOf(data.memberOf(line))}
+        </strong>{' '}
+        {shortSentenceOf(data, line)}
+      </p>
+      {model.known === 'heard' && <Related {...props} />}
+      {frame >= 0 && <Frame data={data} frame={frame} />}
+    </section>
+  );
+}
+
+const RELATION_SYMBOLS: Readonly<Record<Relation, string>> = {
+  before: '◂',
+  after: '▸',
+  concurrent: '∥',
+};
+
+/** A symbol for a line's causal relation to the selected line. */
+function RelationSymbol({ relation }: { readonly relation: Relation | null }) {
+  if (relation === null) return <span class="v-cause" />;
+  return (
+    <span class={`v-cause v-${relation}`} role="img" aria-label={relation} title={relation}>
+      {RELATION_SYMBOLS[relation]}
+    </span>
+  );
+}
+
+const MEANINGS: Readonly<Record<Relation, string>> = {
+  before: 'may have caused this event.',
+  after: 'may have been caused by this event.',
+  concurrent: 'causally unrelated to this event.',
+};
+
+/**
+ * Counts the lines before, after and concurrent with the selected one, and lists the nearest
+ * concurrent lines.
+ */
+function Related({ data, causes, line, lines, onChoose }: DetailsProps) {
+  if (causes.timeOf(line) === null) {
+    return (
+      <p class="v-facts">
+        This is a simulator event, which no member can observe. Select a member's event to see its
+        possible causes and effects.
+      </p>
+    );
+  }
+  const found = Map.groupBy(lines, (other) => causes.relation(other, line));
+  const concurrent = found.get('concurrent') ?? [];
+  const middle = lowerBound(concurrent, line) - NAMED / 2;
+  const first = Math.max(0, Math.min(middle, concurrent.length - NAMED));
+  return (
+    <>
+      {(Object.keys(MEANINGS) as Relation[]).map((relation) => (
+        <p key={relation} class="v-causes">
+          <RelationSymbol relation={relation} />
+          {found.get(relation)?.length ?? 0} {relation}: {MEANINGS[relation]}
+        </p>
+      ))}
+      <ul>
+        {concurrent.slice(first, first + NAMED).map((other) => (
+          <li key={other}>
+            <button type="button" class="v-time" onClick={() => onChoose(other)}>
+              {whenOf(data, other)}
+            </button>{' '}
+            {data.nameOf(data.memberOf(other))} {shortSentenceOf(data, other)}
+          </li>
+        ))}
+      </ul>
+    </>
+  );
+}
+
+function Frame({ data, frame }: { readonly data: ModelIndex; readonly frame: number }) {
+  const { frames, known, offsetMs } = data.model;
+  const size = `${frames.bytes[frame]} bytes`;
+  if (known !== 'heard') {
+    return <p class="v-facts">{size}. The time shown is when the monitor received the frame.</p>;
+  }
+  const sent =
+    frames.seenSent[frame] === 1
+      ? `sent at ${timeText(frames.sentMs[frame]!, offsetMs)}`
+      : 'send time not recorded';
+  return (
+    <>
+      <p class="v-facts">
+        Frame {frames.name[frame]}, {size}, {sent}.
+      </p>
+      <table>
+        <tbody>
+          {deliveriesOf(data, frame).map(({ to, after, outcome }, index) => (
+            <tr key={index}>
+              <th scope="row">{to}</th>
+              <td>+{after}</td>
+              <td>{outcome}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </>
+  );
 }

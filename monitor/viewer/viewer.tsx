@@ -6,11 +6,11 @@
  * parent component owns the view state and may clamp it.
  */
 
-import { useCallback, useMemo, useState } from 'preact/hooks';
+import { useCallback, useMemo, useRef, useState } from 'preact/hooks';
 import { type Action, applyAction, selectedLine, selectLine, type ViewState } from './actions.ts';
 import { Canvas } from './canvas.tsx';
 import { Diagram } from './diagram.tsx';
-import { AXIS_PX, drawAxis } from './draw-time.ts';
+import { AXIS_PX, drawAxis, drawOverview, OVERVIEW_PX } from './draw-time.ts';
 import { filterLabel } from './filter-labels.ts';
 import { DEFAULT_FILTER, FilteredModel } from './filtered-model.ts';
 import { Filters } from './filters.tsx';
@@ -18,10 +18,9 @@ import { GROUPS } from './kinds.ts';
 import { MARKERS } from './markers.ts';
 import type { Model } from './model.ts';
 import type { ModelIndex } from './model-index.ts';
-import { Overview } from './overview.tsx';
-import type { Span } from './span.ts';
+import { lengthOf, middleOf, panSpan, type Span } from './span.ts';
 import type { Surface } from './surface.ts';
-import { useTheme } from './theme.ts';
+import { type Theme, tint, useTheme } from './theme.ts';
 import { spanText } from './times.ts';
 import { Transcript } from './transcript.tsx';
 import { useSize } from './use-size.ts';
@@ -114,7 +113,9 @@ export function Viewer({ data, whole, look, onLook }: Props) {
   );
 }
 
-const BARS = [
+const LOOKS = [
+  { look: 'lost', name: 'Lost in transit' },
+  { look: 'refused', name: 'Received but rejected' },
   { look: 'inside', name: 'Holds a lease' },
   { look: 'waiting', name: 'Waiting' },
   { look: 'down', name: 'Down' },
@@ -129,15 +130,15 @@ function Legend({ known, sorts }: Pick<Model, 'known' | 'sorts'>) {
   return (
     <div class="v-legend">
       <ul aria-label="Legend">
-        {known !== 'lanes' && GROUPS.map(({ id, name }) => <Line key={id} look={id} name={name} />)}
-        {heard && <Line look="lost" name="Lost in transit" />}
-        {heard && <Line look="refused" name="Received but rejected" />}
-        {heard && BARS.map(({ look, name }) => <Line key={look} look={look} name={name} />)}
+        {known !== 'lanes' &&
+          GROUPS.map(({ id, name }) => <Line key={id} colour={id} name={name} />)}
+        {heard && LOOKS.map(({ look, name }) => <Line key={look} look={look} name={name} />)}
         {[...signs].map((id) => (
           <li key={id}>
             <svg width={16} height={16} viewBox="-8 -8 16 16" aria-hidden="true">
               <path
-                class={`v-${MARKERS[id].colour}${MARKERS[id].filled ? ' v-filled' : ''}`}
+                class={MARKERS[id].filled ? 'v-filled' : undefined}
+                style={tint(MARKERS[id].colour)}
                 d={MARKERS[id].outline}
               />
             </svg>
@@ -155,11 +156,79 @@ function Legend({ known, sorts }: Pick<Model, 'known' | 'sorts'>) {
   );
 }
 
-function Line({ look, name }: { readonly look: string; readonly name: string }) {
+function Line({ look, colour, name }: Partial<Record<'look' | 'colour' | 'name', string>>) {
   return (
     <li>
-      <span class={`v-line v-${look}`} aria-hidden="true" />
+      <span
+        class={look ? `v-line v-${look}` : 'v-line'}
+        style={colour && tint(colour)}
+        aria-hidden="true"
+      />
       {name}
     </li>
+  );
+}
+
+interface OverviewProps {
+  readonly data: ModelIndex;
+  readonly theme: Theme;
+  readonly whole: Span;
+  readonly view: Span;
+  readonly widthPx: number;
+  onShow(view: Span): void;
+}
+
+const EDGE_PX = 7;
+
+type Grip = 'from' | 'to' | 'middle';
+
+/**
+ * A miniature of the whole time range, with a box around the visible window. Drag the box or its
+ * edges, or click to move it.
+ */
+function Overview({ data, theme, whole, view, widthPx, onShow }: OverviewProps) {
+  const drag = useRef<{ readonly grip: Grip; readonly atMs: number } | null>(null);
+  const draw = useCallback(
+    (surface: Surface) => drawOverview(surface, theme, data, view),
+    [theme, data, view],
+  );
+  const timeOf = ({ offsetX }: PointerEvent) =>
+    whole.fromMs + (offsetX / Math.max(1, widthPx)) * lengthOf(whole);
+  const gripAt = (atMs: number): Grip | null => {
+    const edgeMs = (EDGE_PX / Math.max(1, widthPx)) * lengthOf(whole);
+    const wide = lengthOf(view) > 4 * edgeMs;
+    if (wide && Math.abs(atMs - view.fromMs) < edgeMs) return 'from';
+    if (wide && Math.abs(atMs - view.toMs) < edgeMs) return 'to';
+    return atMs >= view.fromMs && atMs <= view.toMs ? 'middle' : null;
+  };
+  const move = (byMs: number) => onShow(panSpan(view, byMs / lengthOf(view)));
+  return (
+    <Canvas
+      view={whole}
+      widthPx={widthPx}
+      heightPx={OVERVIEW_PX}
+      draw={draw}
+      onPointerDown={(event) => {
+        const atMs = timeOf(event);
+        const grip = gripAt(atMs);
+        event.currentTarget.setPointerCapture(event.pointerId);
+        drag.current = { grip: grip ?? 'middle', atMs };
+        if (grip === null) move(atMs - middleOf(view));
+      }}
+      onPointerMove={(event) => {
+        const atMs = timeOf(event);
+        const grip = drag.current?.grip ?? gripAt(atMs);
+        event.currentTarget.style.cursor =
+          grip === null ? 'pointer' : grip === 'middle' ? 'grab' : 'ew-resize';
+        if (drag.current === null) return;
+        if (grip === 'middle') move(atMs - drag.current.atMs);
+        else if (grip === 'from') onShow({ ...view, fromMs: Math.min(atMs, view.toMs) });
+        else onShow({ ...view, toMs: Math.max(atMs, view.fromMs) });
+        drag.current = { ...drag.current, atMs };
+      }}
+      onPointerUp={() => {
+        drag.current = null;
+      }}
+    />
   );
 }

@@ -8,7 +8,6 @@
 import { useComputed } from '@preact/signals';
 import { useMemo, useState } from 'preact/hooks';
 import { namesOf } from '../../view/members.ts';
-import type { SeriesName } from '../../view/wire.ts';
 import { lengthOf, middleOf, panSpan, type Span, spanAround, zoomSpan } from '../../viewer/span.ts';
 import { dayAndTime, localOffsetMs } from '../../viewer/times.ts';
 import { navigate } from '../route.ts';
@@ -20,11 +19,10 @@ import '../timeline/timeline.css';
 import '../../viewer/colours.css';
 import './charts.css';
 import { RangeButtons } from '../range-buttons.tsx';
-import type { Columns } from './columns.ts';
-import { PlotCard, type PlotCardProps } from './plot-card.tsx';
-import { batteryPlot, framesPlot, type Plot, radioPlot, waitPlot } from './plots.ts';
+import { PlotCard } from './plot-card.tsx';
+import { batteryPlot, framesPlot, radioPlot, waitPlot } from './plots.ts';
 import { batteriesOf, lowestOf, MAX_LINES } from './robots.ts';
-import { LIVE_EVERY_MS, useSeries } from './use-series.ts';
+import { LIVE_EVERY_MS } from './use-series.ts';
 
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
@@ -88,7 +86,7 @@ export function ChartsView({ query = '' }: ViewProps) {
         zoom.
         <HistoryBegins span={span} />
       </p>
-      <Chart
+      <PlotCard
         {...shared}
         name="battery"
         title="Batteries"
@@ -101,41 +99,24 @@ export function ChartsView({ query = '' }: ViewProps) {
         {robots.length > MAX_LINES && (
           <RobotPicker robots={robots} chosen={chosen} onChoose={setChosen} />
         )}
-      </Chart>
-      <Chart {...shared} name="wait" title="Wait times" plotOf={waitPlot} />
+      </PlotCard>
+      <PlotCard {...shared} name="wait" title="Wait times" plotOf={waitPlot} />
       <button type="button" aria-expanded={radio} onClick={() => setRadio(!radio)}>
         Radio diagnostics
       </button>
       {radio && (
         <>
-          <Chart
+          <PlotCard
             {...shared}
             name="frames-per-entry"
             title="Frames per admission"
             plotOf={framesPlot}
           />
-          <Chart {...shared} name="radio-share" title="Radio usage" plotOf={radioPlot} />
+          <PlotCard {...shared} name="radio-share" title="Radio usage" plotOf={radioPlot} />
         </>
       )}
     </section>
   );
-}
-
-const NONE: readonly string[] = [];
-
-interface ChartProps extends Omit<PlotCardProps, 'plot' | 'problem'> {
-  /** Whether the list of members has arrived. */
-  readonly known: boolean;
-  readonly name: SeriesName;
-  readonly members?: readonly string[];
-  readonly following: boolean;
-  plotOf(columns: Columns): Plot;
-}
-
-function Chart({ known, name, members = NONE, following, plotOf, ...card }: ChartProps) {
-  const { columns, problem } = useSeries(name, known ? members : null, card.span, following);
-  const plot = useMemo(() => (columns === null ? null : plotOf(columns)), [columns]);
-  return <PlotCard {...card} plot={plot} problem={problem} />;
 }
 
 /** One hour, or ten minutes if the history is so new that an hour would be mostly empty. */

@@ -1,6 +1,6 @@
 /** The protocol view, for developers: leaders, epochs, tokens, radio usage and the monitor's status. */
 import { compareIds } from '../../view/format.ts';
-import type { FiguresView, MonitorView, PadView, ZoneView } from '../../view/view.ts';
+import type { FiguresView, MonitorView } from '../../view/view.ts';
 import { memberHash } from '../route.ts';
 import { useView } from '../store.ts';
 import { Age } from '../swarm/ages.tsx';
@@ -46,26 +46,19 @@ function Zones() {
         heads={['Zone', 'Leader', 'Leader for', 'Epoch', 'Online']}
         numeric={['Epoch', 'Online']}
       >
-        {sorted(zones).map((zone) => (
-          <ZoneRow key={zone.id} zone={zone} />
+        {sorted(zones).map(({ id, leader, leaderSinceMs, epoch, online, members }) => (
+          <tr key={id}>
+            <th scope="row">{id}</th>
+            <td>{leader === null ? 'none' : <a href={memberHash(leader)}>{leader}</a>}</td>
+            <td>{leader !== null && <Age sinceMs={leaderSinceMs} />}</td>
+            <td class="numeric">{epoch}</td>
+            <td class="numeric">
+              {online} of {members}
+            </td>
+          </tr>
         ))}
       </Table>
     </section>
-  );
-}
-
-function ZoneRow({ zone }: { readonly zone: ZoneView }) {
-  const { id, leader, leaderSinceMs, epoch, online, members } = zone;
-  return (
-    <tr>
-      <th scope="row">{id}</th>
-      <td>{leader === null ? 'none' : <a href={memberHash(leader)}>{leader}</a>}</td>
-      <td>{leader !== null && <Age sinceMs={leaderSinceMs} />}</td>
-      <td class="numeric">{epoch}</td>
-      <td class="numeric">
-        {online} of {members}
-      </td>
-    </tr>
   );
 }
 
@@ -78,31 +71,22 @@ function Tokens() {
         class="tokens"
         heads={['Pad', 'Fencing token', 'Holder', 'Occupant', 'Queue', 'Guarded by']}
       >
-        {sorted(pads).map((pad) => (
-          <TokenRow key={pad.id} pad={pad} />
+        {sorted(pads).map(({ id, fence, holder, occupant, queue, guard }) => (
+          <tr key={id}>
+            <th scope="row">
+              <a href={memberHash(id)}>{id}</a>
+            </th>
+            <td>{fence?.join('.') ?? 'none'}</td>
+            <td>{holder ?? 'unknown'}</td>
+            <td>{occupant === null ? 'none' : occupant.robot}</td>
+            <td>
+              {queue.map(({ robot, place }) => (place === null ? `(${robot})` : robot)).join(', ')}
+            </td>
+            <td>{guard ?? 'unknown'}</td>
+          </tr>
         ))}
       </Table>
     </section>
-  );
-}
-
-function TokenRow({ pad }: { readonly pad: PadView }) {
-  const { id, fence, holder, occupant, queue, guard } = pad;
-  return (
-    <tr>
-      <th scope="row">
-        <a href={memberHash(id)}>{id}</a>
-      </th>
-      <td>{fence?.join('.') ?? 'none'}</td>
-      <td>{holder ?? 'unknown'}</td>
-      <td>{occupant === null ? 'none' : occupant.robot}</td>
-      <td>
-        {queue
-          .map(({ robot, place: position }) => (position === null ? `(${robot})` : robot))
-          .join(', ')}
-      </td>
-      <td>{guard ?? 'unknown'}</td>
-    </tr>
   );
 }
 

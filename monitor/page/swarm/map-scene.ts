@@ -28,10 +28,8 @@ interface MapRoute {
   readonly to: Reported<'at'>;
 }
 
-interface MapLane {
+interface MapLane extends Omit<MapRoute, 'robot'> {
   readonly pad: string;
-  readonly from: Reported<'at'>;
-  readonly to: Reported<'at'>;
   readonly width: number;
 }
 
