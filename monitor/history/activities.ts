@@ -4,7 +4,7 @@ import { type RobotStatus, statusOf } from '../view/members.ts';
 import type { RobotView } from '../view/view.ts';
 import type { ActivitiesAnswer, Activity, HistoryActivity } from '../view/wire.ts';
 import { RowWriter } from './clock.ts';
-import type { Statements } from './rows.ts';
+import type { Span, Statements } from './rows.ts';
 import { type SpanRow, Spans, withUncertainty } from './spans.ts';
 
 const BY_STATUS: ReadonlyMap<RobotStatus | null, Activity> = new Map([
@@ -74,7 +74,7 @@ function activityOf(robot: RobotView): Activity | undefined {
 
 export function activities(
   statements: Statements,
-  span: Readonly<Record<'fromMs' | 'toMs', number>>,
+  span: Span,
   robots: readonly string[],
   ongoing: (robot: string) => number | null,
 ): ActivitiesAnswer {

@@ -3,6 +3,7 @@
  * is full or the file breaks, the monitor continues without a history, warns, and retries.
  */
 
+import type { DatabaseSync } from 'node:sqlite';
 import { errorMessage } from '../../src/common/format.ts';
 import { WINDOW_MS } from '../view/fold/figures.ts';
 import type { Changes, Recollection, RecordedFold, StayRecord } from '../view/records.ts';
@@ -12,14 +13,7 @@ import { AlarmRecorder } from './alarms.ts';
 import { HistoryClock } from './clock.ts';
 import { MaintenanceRecorder } from './maintenance.ts';
 import { MemberRecorder } from './members.ts';
-import {
-  damageOf,
-  isDiskFull,
-  type OpenedFile,
-  openFallback,
-  openFile,
-  RESERVED_BYTES,
-} from './open.ts';
+import { damageOf, isDiskFull, openFallback, openFile, RESERVED_BYTES } from './open.ts';
 import { Queries } from './queries.ts';
 import { insertInto, RowQueue, Statements } from './rows.ts';
 import { SampleRecorder } from './samples.ts';
@@ -79,7 +73,7 @@ export class History {
   private readonly watches: WatchRecorder;
   private readonly alarms: AlarmRecorder;
   private readonly members: MemberRecorder;
-  private file!: OpenedFile['database'];
+  private file!: DatabaseSync;
   private statements!: Statements;
   private writeError: string | null = null;
   private failedAtMs = 0;
@@ -292,7 +286,7 @@ export class History {
     this.use(openFallback());
   }
 
-  private use(database: OpenedFile['database']): void {
+  private use(database: DatabaseSync): void {
     this.file = database;
     this.statements = new Statements(database);
     const { statements, clock, stays, members, watches } = this;

@@ -20,19 +20,17 @@ import { memberOf, namesOf } from '../view/members.ts';
 import type { Severity, SwarmView } from '../view/view.ts';
 import type { HistoryCommand, HistoryGap, Uncertainty } from '../view/wire.ts';
 import { MAINTENANCE_TEXTS, type MaintenanceCode } from './maintenance.ts';
-import type { Statements } from './rows.ts';
+import type { Span, Statements } from './rows.ts';
 import { type SpanRow as Row, uncertaintyOf } from './spans.ts';
 import { DISABLED, type SpellKind } from './spells.ts';
 
-interface LogbookQuery {
+interface LogbookQuery extends Span {
   readonly statements: Statements;
   readonly member: string;
-  readonly fromMs: number;
-  readonly toMs: number;
   /** The most entries to return. */
   readonly limit?: number | undefined;
   readonly view: SwarmView;
-  gaps(span: Readonly<Record<'fromMs' | 'toMs', number>>): readonly HistoryGap[];
+  gaps(span: Span): readonly HistoryGap[];
   /** The row ids of the charges and spells in progress. */
   readonly ongoingStays: readonly number[];
   readonly ongoingSpells: readonly number[];
@@ -98,6 +96,14 @@ function select<Found>(
     .all({ member, fromMs, toMs, ...values }) as Found[];
 }
 
+function headOf(
+  kind: LogbookEntry['kind'],
+  row: Pick<Row, 'id' | 'at_ms'>,
+  untilMs: number | null,
+) {
+  return { id: `${kind}:${row.id}`, kind, atMs: row.at_ms, untilMs };
+}
+
 function charges(query: LogbookQuery): LogbookEntry[] {
   const { member, view } = query;
   const nameOf = namesOf(view);
@@ -119,10 +125,7 @@ function charges(query: LogbookQuery): LogbookEntry[] {
     const uncertainty = { ...uncertaintyOf(row.missed), ...(isEndUnknown && { isEndUnknown }) };
     const text = stayText(query, row, untilMs, uncertainty) + missedText(uncertainty);
     return {
-      id: `charge:${id}`,
-      kind: 'charge',
-      atMs,
-      untilMs,
+      ...headOf('charge', row, untilMs),
       ...uncertainty,
       severity: reason === null || reason === 'done' || standby ? 'info' : 'warning',
       code: reason,
@@ -183,14 +186,11 @@ function spells(query: LogbookQuery): LogbookEntry[] {
   // A spell whose end could not be written has no known length.
   const known = rows.filter((row) => row.until_ms !== null || query.ongoingSpells.includes(row.id));
   return known.map((row) => {
-    const { id, at_ms: atMs, until_ms: untilMs, kind, pad, reason } = row;
+    const { kind, pad, reason } = row;
     const isRoutine =
       reason && (kind === 'parked' || (pad && !waitText({ pad, reason, position: 1 }).needsAction));
     return {
-      id: `${kind}:${id}`,
-      kind,
-      atMs,
-      untilMs,
+      ...headOf(kind, row, row.until_ms),
       ...uncertaintyOf(row.missed),
       severity: isRoutine ? 'info' : 'warning',
       code: reason,
@@ -262,10 +262,7 @@ function unseenText(query: LogbookQuery, row: Row, isGap = false): string {
 
 function gaps(query: LogbookQuery): LogbookEntry[] {
   return query.gaps(query).map((gap) => ({
-    id: `gap:${gap.fromMs}`,
-    kind: 'gap',
-    atMs: gap.fromMs,
-    untilMs: gap.untilMs,
+    ...headOf('gap', { id: gap.fromMs, at_ms: gap.fromMs }, gap.untilMs),
     severity: 'warning',
     code: gap.cause,
     other: null,
@@ -287,11 +284,8 @@ function maintenance(query: LogbookQuery): LogbookEntry[] {
     `spells WHERE member = :member AND kind = 'maintenance' AND at_ms BETWEEN :fromMs AND :toMs
      ORDER BY at_ms DESC`,
   );
-  return rows.map(({ id, at_ms: atMs, reason: code, notes }) => ({
-    id: `maintenance:${id}`,
-    kind: 'maintenance',
-    atMs,
-    untilMs: atMs,
+  return rows.map(({ reason: code, notes, ...row }) => ({
+    ...headOf('maintenance', row, row.at_ms),
     severity: code === 'rolled-back' ? 'warning' : 'info',
     code,
     other: null,
@@ -303,7 +297,7 @@ function commands(query: LogbookQuery): LogbookEntry[] {
   const from =
     'commands WHERE member = :member AND at_ms BETWEEN :fromMs AND :toMs ORDER BY at_ms DESC';
   return select<CommandRow>(query, from).map((row) => {
-    const { id, at_ms: atMs, asked_by: by, verb, outcome, error } = row;
+    const { asked_by: by, verb, outcome, error } = row;
     const failure = {
       ok: null,
       sent: 'was sent',
@@ -311,10 +305,7 @@ function commands(query: LogbookQuery): LogbookEntry[] {
       'no-answer': 'got no reply',
     }[outcome];
     return {
-      id: `command:${id}`,
-      kind: 'command',
-      atMs,
-      untilMs: atMs,
+      ...headOf('command', row, row.at_ms),
       severity: outcome === 'ok' || outcome === 'sent' ? 'info' : 'warning',
       code: verb,
       other: null,
@@ -334,7 +325,7 @@ function alarms(query: LogbookQuery): LogbookEntry[] {
     { zone: memberOf(view, member)?.zone ?? null },
   );
   return rows.map((row) => {
-    const { id, at_ms: atMs, until_ms: untilMs, severity, code, text } = row;
+    const { at_ms: atMs, until_ms: untilMs, severity, code, text } = row;
     // A program's later texts have their own entries.
     const live = PROGRAM_CODES.has(code)
       ? undefined
@@ -345,10 +336,7 @@ function alarms(query: LogbookQuery): LogbookEntry[] {
         ? ''
         : ` (lasted ${lengthText(untilMs - atMs, isPartial(uncertainty))})`;
     return {
-      id: `alarm:${id}`,
-      kind: 'alarm',
-      atMs,
-      untilMs,
+      ...headOf('alarm', row, untilMs),
       ...uncertainty,
       severity,
       code,

@@ -9,7 +9,7 @@ import { basename, dirname } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { addMissing, backfill, columnsOf, SCHEMA_VERSION, TABLES, type Table } from './schema.ts';
 
-export interface OpenedFile {
+interface OpenedFile {
   readonly database: DatabaseSync;
   /** A warning for the operator, or null. */
   readonly warning: string | null;

@@ -3,7 +3,7 @@
  * truncation.
  */
 
-import type { ChargesAnswer } from '../view/charges.ts';
+import type { ChargeCounts, ChargeOutcome, ChargesAnswer, HistoryCharge } from '../view/charges.ts';
 import type { LogbookAnswer } from '../view/logbook.ts';
 import type { Recollection } from '../view/records.ts';
 import type { SwarmView } from '../view/view.ts';
@@ -23,24 +23,18 @@ import type {
   TimelineAnswer,
 } from '../view/wire.ts';
 import { activities } from './activities.ts';
-import { type ChargeFilter, charges } from './charges.ts';
 import { logbook } from './logbook.ts';
-import type { Statements } from './rows.ts';
+import type { Span, Statements } from './rows.ts';
 import { series } from './series.ts';
 import { uncertaintyOf, withUncertainty } from './spans.ts';
 import { oldestMs } from './trim.ts';
-
-/** Inclusive at both ends. */
-export interface Span {
-  readonly fromMs: number;
-  readonly toMs: number;
-}
 
 const MAX_STAYS = 5000;
 const MAX_MARKS = 2000;
 const MAX_ALARMS = 1000;
 const MAX_AROUND = 5000;
 const MAX_COMMANDS = 500;
+const MAX_CHARGES = 200;
 /**
  * Queries look back this far for stays that began before the span, and seven times as far for
  * alarms.
@@ -52,7 +46,14 @@ const ROWS_A_PAGE = 500;
 const EVENT_COLUMNS = 'id, at_ms AS atMs, member AS "from", event, pad, what';
 const FRAME_COLUMNS = 'at_ms AS atMs, zone, member AS "from", kind, receiver AS "to", pad, bytes';
 
+/** `:ongoing` is a JSON array of row ids. */
+const OUTCOME = `CASE WHEN id IN (SELECT value FROM json_each(:ongoing)) THEN 'ongoing'
+  WHEN reason = 'done' OR standby THEN 'completed'
+  WHEN reason IS NULL THEN 'unknown' ELSE 'interrupted' END`;
+
 type Row = Record<string, string | number | null>;
+
+type ChargeFilter = Partial<Record<'pad' | 'robot', string | null>>;
 
 interface QueryContext {
   readonly corridors: ReadonlySet<string>;
@@ -148,7 +149,7 @@ export class Queries {
     return this.all(
       'SELECT at_ms AS atMs, wait_ms AS lengthMs FROM stays WHERE at_ms BETWEEN ? AND ? AND wait_ms IS NOT NULL ORDER BY at_ms',
       ...[fromMs, toMs],
-    ) as unknown as Recollection['waits'];
+    );
   }
 
   /** A robot's battery levels as CSV, in the form that `roost sim --battery` reads. */
@@ -168,12 +169,50 @@ export class Queries {
   }
 
   /** The charges that began in the span: counts by pad, and a list of the newest. */
-  charges(span: Span, filter: ChargeFilter = {}): ChargesAnswer {
-    const { fromMs, toMs } = span;
+  charges({ fromMs, toMs }: Span, { pad = null, robot = null }: ChargeFilter = {}): ChargesAnswer {
     const { ongoing, corridors } = this.context;
-    const kept = { fromMs: this.kept(fromMs), toMs };
-    const found = charges(this.statements, kept, filter, ongoing(), corridors);
-    return { schemaVersion: 1, fromMs, toMs, ...found };
+    // A condition is omitted rather than made optional, so that SQLite can use its index.
+    const where = `at_ms BETWEEN :fromMs AND :toMs AND reason IS NOT 'called-off'
+    AND pad NOT IN (SELECT value FROM json_each(:corridors))
+    ${pad === null ? '' : 'AND pad = :pad'} ${robot === null ? '' : 'AND robot = :robot'}`;
+    const values = {
+      fromMs: this.kept(fromMs),
+      toMs,
+      ongoing: JSON.stringify(ongoing()),
+      // Earlier releases stored the stays in corridors with the charges.
+      corridors: JSON.stringify([...corridors]),
+      ...(pad !== null && { pad }),
+      ...(robot !== null && { robot }),
+    };
+    const counted = this.statements
+      .of(
+        `SELECT pad, ${OUTCOME} AS outcome, count(*) AS count FROM stays WHERE ${where} GROUP BY +pad, outcome`,
+      )
+      .all(values) as { pad: string; outcome: ChargeOutcome; count: number }[];
+    const pads = new Map<string, ChargeCounts>();
+    for (const row of counted) {
+      const counts = pads.get(row.pad) ?? { completed: 0, interrupted: 0, unknown: 0, ongoing: 0 };
+      pads.set(row.pad, { ...counts, [row.outcome]: row.count });
+    }
+    const rows = this.statements
+      .of(
+        `SELECT pad, robot, at_ms AS fromMs, coalesce(seen_ms, until_ms, lease_ms, at_ms) AS untilMs,
+         battery_before AS batteryBefore, battery_after AS batteryAfter, ${OUTCOME} AS outcome, reason, missed
+       FROM stays WHERE ${where} ORDER BY at_ms DESC LIMIT ${MAX_CHARGES + 1}`,
+      )
+      .all(values) as unknown as (HistoryCharge & { missed: number | null })[];
+    return {
+      schemaVersion: 1,
+      fromMs,
+      toMs,
+      pads: Object.fromEntries(pads),
+      charges: rows.slice(0, MAX_CHARGES).map(({ missed, ...row }) => ({
+        ...row,
+        ...uncertaintyOf(missed),
+        untilMs: row.outcome === 'ongoing' ? null : row.untilMs,
+      })),
+      truncated: rows.length > MAX_CHARGES,
+    };
   }
 
   /** `view` provides the members' names and zones. */

@@ -8,6 +8,12 @@ import { NO_IDS, type RowIds, TABLES, type Table } from './schema.ts';
 
 type Value = string | number | null;
 
+/** Inclusive at both ends. */
+export interface Span {
+  readonly fromMs: number;
+  readonly toMs: number;
+}
+
 interface QueuedRow {
   readonly sql: string;
   readonly values: readonly Value[];

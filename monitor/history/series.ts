@@ -5,7 +5,7 @@
  */
 
 import type { HistoryGap, SeriesAnswer, SeriesName } from '../view/wire.ts';
-import type { Statements } from './rows.ts';
+import type { Span, Statements } from './rows.ts';
 
 const MAX_POINTS = 2000;
 /** The limit for all series of one response together. */
@@ -28,7 +28,7 @@ interface Cell {
 
 export function series(
   statements: Statements,
-  { fromMs, toMs }: { readonly fromMs: number; readonly toMs: number },
+  { fromMs, toMs }: Span,
   name: SeriesName,
   members: readonly string[],
   { keptFromMs, gaps }: { readonly keptFromMs: number; readonly gaps: readonly HistoryGap[] },

@@ -8,7 +8,7 @@
 import { CATCH_UP_MS } from '../view/records.ts';
 import type { HistoryGap } from '../view/wire.ts';
 import { RowWriter } from './clock.ts';
-import type { Statements } from './rows.ts';
+import type { Span, Statements } from './rows.ts';
 
 /** A monitor that pauses for longer, such as on a sleeping laptop, loses its broker connection. */
 const MAX_PAUSE_MS = 15_000;
@@ -88,7 +88,7 @@ export class WatchRecorder extends RowWriter {
   }
 
   /** The gaps that overlap the range, oldest first. */
-  gaps(statements: Statements, span: Readonly<Record<'fromMs' | 'toMs', number>>): HistoryGap[] {
+  gaps(statements: Statements, span: Span): HistoryGap[] {
     const { fromMs, toMs } = span;
     const gaps = (statements.of(GAPS).all({ fromMs, toMs }) as unknown as HistoryGap[]).reverse();
     if (this.watch) return gaps;

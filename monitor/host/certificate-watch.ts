@@ -10,7 +10,7 @@ import {
 } from '../../firmware/mqtt/index.ts';
 import { radioBrokerUrls } from '../../firmware/radio/index.ts';
 import { telemetryUrls } from '../../firmware/telemetry/index.ts';
-import type { ExpiringCertificate } from '../view/fold/alarm-context.ts';
+import type { ExpiringCertificate } from '../view/fold/condition.ts';
 
 /** A broker can load a new certificate without closing its connections. */
 export const CERTIFICATE_CHECK_MS = 3_600_000;

@@ -6,11 +6,19 @@
 import type { SwarmConfig } from '../../firmware/config/index.ts';
 import { monotonicClock, version } from '../../firmware/index.ts';
 import { gatewayTimes, STATE_EXPIRY_MS, STATE_REFRESH_MS } from '../../firmware/telemetry/index.ts';
-import { dockedLeaseOf, listedPads, listedRobots, memberIds } from '../../src/protocol/index.ts';
+import {
+  allRobots,
+  dockedLeaseOf,
+  hasController,
+  listedPads,
+  listedRobots,
+  memberIds,
+} from '../../src/protocol/index.ts';
 import { resumesWithinMs } from '../../src/runtime/recovery-time.ts';
 import { Ingest } from '../ingest/ingest.ts';
+import { acknowledgementTopic } from '../ingest/topic.ts';
 import { SteadyFold } from '../server/steady-fold.ts';
-import type { ZoneRules } from '../view/fold/alarm-context.ts';
+import type { ZoneRules } from '../view/fold/condition.ts';
 import type { ExpectedMember } from '../view/fold/facts.ts';
 import { type FoldOptions, SwarmFold } from '../view/fold.ts';
 import {
@@ -123,4 +131,35 @@ function rulesOf({ charging, roster, timing, telemetry, relays }: SwarmConfig): 
 function silentAfterMs(config: SwarmConfig): number {
   // Only states that travel through a gateway depend on the radio's speed.
   return Math.max(STATE_EXPIRY_MS, gatewayTimes(config)?.silenceMs ?? 0);
+}
+
+/** RabbitMQ stores each subscription, which is slow, so commands ask only for what they need. */
+interface Selection {
+  readonly members?: readonly string[] | undefined;
+  readonly ignoresAlarms?: boolean;
+}
+
+/**
+ * The retained topics of the swarm file's members, for a link's `retainedTopics`. Availability comes
+ * first, because it matters most.
+ */
+export function retainedTopicsOf(
+  zones: readonly SwarmConfig[],
+  { members: only, ignoresAlarms }: Selection = {},
+): string[] {
+  const { swarm } = zones[0]!;
+  const isWanted = (id: string) => only?.includes(id) ?? true;
+  const robots = new Set(
+    zones.flatMap(({ roster }) => allRobots(roster).map(({ id }) => id)).filter(isWanted),
+  );
+  const pads = zones
+    .flatMap(({ roster }) => roster.pads)
+    .filter((pad) => hasController(pad) && isWanted(pad.id))
+    .map(({ id }) => id);
+  const members = [...[...robots].map((id) => `robots/${id}`), ...pads.map((id) => `pads/${id}`)];
+  return [
+    ...members.map((member) => `roost/${swarm}/${member}/availability`),
+    ...members.map((member) => `roost/${swarm}/${member}/state`),
+    ...(ignoresAlarms ? [] : [...robots, ...pads]).map((id) => acknowledgementTopic(swarm, id)),
+  ];
 }

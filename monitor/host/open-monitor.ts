@@ -37,12 +37,11 @@ import type { Tokens } from '../web/tokens.ts';
 import { CERTIFICATE_CHECK_MS, certificateCheck } from './certificate-watch.ts';
 import { frameDecoder } from './frame-decoder.ts';
 import { isHubService } from './hub-role.ts';
-import { newFold } from './new-fold.ts';
+import { newFold, retainedTopicsOf } from './new-fold.ts';
 import type { OpenedTarget } from './notify-targets.ts';
 import { openNotifier } from './open-notifier.ts';
 import { pageUrl } from './page-url.ts';
 import { defaultReplyTimeout, REPLY_WITHIN_MS } from './reply-timeout.ts';
-import { retainedTopicsOf } from './subscriptions.ts';
 
 interface OpenMonitorOptions {
   /** All zones of the swarm. */
@@ -145,12 +144,8 @@ export async function openMonitor(options: OpenMonitorOptions): Promise<OpenedMo
   const output = new OutputClient(zones, REPLY_WITHIN_MS);
   try {
     web = await startWeb({
+      ...options,
       monitor,
-      host,
-      port,
-      names: options.names,
-      files: options.files,
-      tokens: options.tokens,
       tokenHelp: options.tokenHelp ?? '',
       readCharge: (given) =>
         chargePayloadOf(given, { wallMs: Date.now(), timeZone: zones[0]!.charging.timeZone }),

@@ -88,26 +88,27 @@ export class Ingest {
   }
 }
 
-function readPayload(member: MemberTopic, payload: Uint8Array, retained: boolean) {
-  switch (member.leaf) {
-    case 'availability':
-      return readAvailability(member, payload, retained);
-    case 'state':
-      return readMemberState(member, payload, retained);
-    case 'event':
-      return readMemberEvent(member, payload);
-  }
-}
-
-function readAvailability(
-  { kind, id }: MemberTopic,
+function readPayload(
+  { kind, id, leaf }: MemberTopic,
   payload: Uint8Array,
   retained: boolean,
 ): Telemetry | DropReason {
-  if (payload.length > AVAILABILITY_BYTES) return 'oversized';
-  const text = String.fromCharCode(...payload);
-  if (text !== 'online' && text !== 'offline') return 'malformed';
-  return { what: 'availability', kind, id, online: text === 'online', retained };
+  if (leaf === 'availability') {
+    if (payload.length > AVAILABILITY_BYTES) return 'oversized';
+    const text = String.fromCharCode(...payload);
+    if (text !== 'online' && text !== 'offline') return 'malformed';
+    return { what: 'availability', kind, id, online: text === 'online', retained };
+  }
+  const given = readJson(payload, leaf === 'state' ? STATE : EVENT);
+  if (typeof given === 'string') return given;
+  if (leaf === 'state') {
+    if (Object.hasOwn(given, 'id') && given.id !== id) return 'wrong-sender';
+    const state = MEMBER_STATE.read(given);
+    return state ? { what: 'state', kind, id, state, retained } : 'malformed';
+  }
+  const event = readEvent(given);
+  if (!event) return 'malformed';
+  return event.from === id ? { what: 'event', kind, id, event } : 'wrong-sender';
 }
 
 function readAcknowledgement(id: string, payload: Uint8Array): Telemetry | DropReason {
@@ -117,26 +118,6 @@ function readAcknowledgement(id: string, payload: Uint8Array): Telemetry | DropR
   if (atMs === undefined) return 'malformed';
   const stateT = TIME.read(given.stateT);
   return { what: 'looked', id, atMs, ...(stateT !== undefined && { stateT }) };
-}
-
-function readMemberState(
-  { kind, id }: MemberTopic,
-  payload: Uint8Array,
-  retained: boolean,
-): Telemetry | DropReason {
-  const given = readJson(payload, STATE);
-  if (typeof given === 'string') return given;
-  if (Object.hasOwn(given, 'id') && given.id !== id) return 'wrong-sender';
-  const state = MEMBER_STATE.read(given);
-  return state ? { what: 'state', kind, id, state, retained } : 'malformed';
-}
-
-function readMemberEvent({ kind, id }: MemberTopic, payload: Uint8Array): Telemetry | DropReason {
-  const given = readJson(payload, EVENT);
-  if (typeof given === 'string') return given;
-  const event = readEvent(given);
-  if (!event) return 'malformed';
-  return event.from === id ? { what: 'event', kind, id, event } : 'wrong-sender';
 }
 
 const MAX_FIELDS = 40;

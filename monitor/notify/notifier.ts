@@ -50,7 +50,7 @@ export class Notifier {
   private readonly outboxes: readonly Outbox[];
 
   constructor(options: NotifierOptions) {
-    const { targets, saved, log, nowMs, wallMs } = options;
+    const { targets, saved, log, nowMs } = options;
     this.options = options;
     this.tracker = new AlarmTracker(log, saved?.reported);
     this.stops = new PlannedStops(saved?.stops ?? [], nowMs());
@@ -58,11 +58,9 @@ export class Notifier {
     this.outboxes = targets.map(
       (target, index) =>
         new Outbox({
+          ...options,
           target,
           saved: saved?.outboxes[index],
-          log,
-          nowMs,
-          wallMs,
           summarize: (lost) => this.summarize(lost),
           onChange: () => this.save(),
         }),

@@ -12,8 +12,7 @@ import {
 } from '../../src/runtime/command-sender.ts';
 import { commandName } from '../../src/wire/command-signature.ts';
 import { isPassive } from '../view/guards.ts';
-import { memberOf } from '../view/members.ts';
-import { leaderOf } from '../view/moved.ts';
+import { leaderOf, memberOf } from '../view/members.ts';
 import type { SwarmView } from '../view/view.ts';
 import type { CommandAnswer, CommandRequest } from '../view/wire.ts';
 import type { MonitorPorts } from './ports.ts';

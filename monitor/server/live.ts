@@ -10,16 +10,11 @@ import type { Delta, HistoryEvent, MonitorMessage } from '../view/wire.ts';
 const MAX_EVENTS = 200;
 
 export class LiveBroadcaster {
-  private readonly commands: boolean;
   private readonly listeners = new Set<(text: string) => void>();
   private seq = 0;
   private events: HistoryEvent[] = [];
   /** The serialized snapshot, cached until the next change. */
   private cachedSnapshot: string | null = null;
-
-  constructor(commands: boolean) {
-    this.commands = commands;
-  }
 
   get watched(): boolean {
     return this.listeners.size > 0;
@@ -30,13 +25,9 @@ export class LiveBroadcaster {
     return () => this.listeners.delete(listener);
   }
 
-  snapshot(view: SwarmView): string {
-    this.cachedSnapshot ??= JSON.stringify({
-      type: 'snapshot',
-      seq: this.seq,
-      view,
-      commands: this.commands,
-    } satisfies MonitorMessage);
+  snapshot(view: SwarmView, commands: boolean): string {
+    const snapshot: MonitorMessage = { type: 'snapshot', seq: this.seq, view, commands };
+    this.cachedSnapshot ??= JSON.stringify(snapshot);
     return this.cachedSnapshot;
   }
 

@@ -89,7 +89,7 @@ const utf8 = new TextEncoder();
 export class Monitor {
   private readonly options: MonitorOptions;
   private readonly link: MonitorLink;
-  private readonly live: LiveBroadcaster;
+  private readonly live = new LiveBroadcaster();
   private readonly recorder: Recorder;
   private readonly commander: Commander;
   private readonly commandLog: CommandLog | null;
@@ -114,15 +114,11 @@ export class Monitor {
     this.options = options;
     const { swarm, ports, ingest, history, radios, zones } = options;
     this.radios = new Map(radios.map((radio) => [radio.topic, radio]));
-    this.live = new LiveBroadcaster(options.commands);
     this.recorder = new Recorder({ history, zones, onEvent: (event) => this.live.event(event) });
     this.meter = new UsageMeter(ports);
     this.lost = new LostEvents((text) => options.log.warn(text));
     this.commander = new Commander({
-      swarm,
-      ports,
-      replyWithinMs: options.replyWithinMs,
-      signer: options.signer,
+      ...options,
       publish: (topic, payload) =>
         this.publishCommand(topic, utf8.encode(payload), { retain: false }),
       onStopAccepted: (id) => options.notifier?.onStopAccepted(id),
@@ -130,10 +126,8 @@ export class Monitor {
     this.commandLog =
       history &&
       new CommandLog({
-        swarm,
+        ...options,
         history,
-        parseCommand: options.parseCommand,
-        replyWithinMs: options.replyWithinMs,
         wallMs: () => ports.wallMs(),
         zoneOf: (id) => this.recorder.zoneOf(id),
       });
@@ -182,7 +176,7 @@ export class Monitor {
   /** A Snapshot as JSON. */
   snapshot(): string {
     // The view may be newer than its sequence number. That is safe: deltas are idempotent.
-    return this.live.snapshot(this.view());
+    return this.live.snapshot(this.view(), this.options.commands);
   }
 
   /** Subscribes to deltas, ticks and events as JSON. Returns a function that unsubscribes. */

@@ -7,8 +7,8 @@
  * whole view is sent again.
  */
 import type { Fix } from '../../src/protocol/fix.ts';
-import type { ExpiringCertificate } from '../view/fold/alarm-context.ts';
 import type { PlannedCommand } from '../view/fold/caveats.ts';
+import type { ExpiringCertificate } from '../view/fold/condition.ts';
 import type { SwarmFold } from '../view/fold.ts';
 import type { Changes, FoldRecords, Recollection } from '../view/records.ts';
 import type { Measurement, Telemetry } from '../view/telemetry.ts';

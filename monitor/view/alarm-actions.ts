@@ -5,8 +5,8 @@
 
 import { commandsIn, type FixCommand } from '../../src/protocol/fix.ts';
 import { alarmKey } from './alarm-groups.ts';
-import { memberOf, resumeVerbOf } from './members.ts';
-import { isTakingTurn } from './moved.ts';
+import { ON_PAD_CODES, UNREACHED_CODES } from './alarm-traits.ts';
+import { isAtPadPhase, isCurrent, isStranded, memberOf, resumeVerbOf } from './members.ts';
 import type { AlarmView, SwarmView } from './view.ts';
 import type { CommandRequest } from './wire.ts';
 
@@ -40,4 +40,18 @@ export function whyOutdated(request: CommandRequest, view: SwarmView): string | 
     (one) => one.verb === verb && one.member === member && one.moved === moved,
   );
   return isOffered ? null : 'the alarm has ended or changed, so the command was not sent';
+}
+
+/** A program reports a failed move as an alarm of its own, while its turn goes on. */
+const STUCK_CODES = [...ON_PAD_CODES, ...UNREACHED_CODES, 'program-alarm'];
+
+/**
+ * A statement that it was moved would stop such a robot wherever it is, and send the next one there.
+ * An old alarm's button is then more likely to be late or repeated than true.
+ */
+function isTakingTurn(view: SwarmView, id: string | undefined): boolean {
+  const robot = memberOf(view, id ?? null);
+  if (!robot || 'queue' in robot || !isCurrent(robot) || !isAtPadPhase(robot.phase)) return false;
+  const isBlocking = robot.alarms?.some(({ code }) => STUCK_CODES.includes(code));
+  return robot.fault === null && !robot.held && !isBlocking && !isStranded(robot);
 }

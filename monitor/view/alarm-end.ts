@@ -38,14 +38,6 @@ const STATELESS: ReadonlySet<AlarmView['kind']> = new Set([
   'no-leader',
 ]);
 
-export function hasLapsed(
-  { holdMs }: { readonly holdMs: number },
-  absentMs: number,
-  isBrokerDown: boolean,
-): boolean {
-  return !isBrokerDown && absentMs >= holdMs;
-}
-
 /**
  * For an alarm that was last raised `absentMs` ago, which is infinite for that of an earlier run. Both
  * durations must come from a monotonic clock, because a board sets its wall clock after booting.

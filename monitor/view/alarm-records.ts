@@ -169,9 +169,7 @@ export const MONITOR_ALARMS = {
     manual:
       'A member is online but cut off: its requests go unanswered for a minute, or robots give up on its free pad for 10 minutes. Run `sudo roost doctor` on it.',
   },
-  'no-majority': {
-    ...LEADERLESS,
-  },
+  'no-majority': LEADERLESS,
   'no-leader': {
     ...LEADERLESS,
     manual:

@@ -1,18 +1,17 @@
 /**
  * Folds members' telemetry into one view of the swarm.
  *
- * A message updates its records immediately (fold/take-*.ts). Values derived from several records
+ * A message updates its records immediately (fold/take-message.ts). Values derived from several records
  * or from the time are computed on demand. `changes` visits only the modified records, so its cost
  * depends on the traffic and not on the size of the swarm.
  */
 
 import type { Fix } from '../../src/protocol/fix.ts';
 import { AlarmBoard } from './fold/alarm-board.ts';
-import type { AlarmContext, AlarmOptions, ExpiringCertificate } from './fold/alarm-context.ts';
 import { caveatOf, type PlannedCommand } from './fold/caveats.ts';
+import type { AlarmContext, AlarmOptions, ExpiringCertificate } from './fold/condition.ts';
 import { conditionsOf, HostileInput } from './fold/conditions.ts';
 import { Figures } from './fold/figures.ts';
-import { settleMembership } from './fold/membership.ts';
 import {
   checkRetainedAge,
   forgetPresence,
@@ -23,14 +22,12 @@ import {
 } from './fold/presence.ts';
 import { forgetQueued } from './fold/queues.ts';
 import { Registry, type RegistryOptions } from './fold/registry.ts';
-import { settle } from './fold/settle.ts';
+import { settle, settleMembership } from './fold/settle.ts';
 import { detectOverlap, forgetStays } from './fold/stays.ts';
-import { takeEvent } from './fold/take-event.ts';
-import { takeAvailability, takeState } from './fold/take-state.ts';
+import { takeAvailability, takeEvent, takeState } from './fold/take-message.ts';
 import { toPadView, toRobotView, toZoneView } from './fold/to-view.ts';
 import { forgetGrants, noteController } from './fold/token.ts';
-import { settleWaiting } from './fold/waiting.ts';
-import { checkWaitForGap, forgetRequests, waitStartsMs } from './fold/waits.ts';
+import { checkWaitForGap, forgetRequests, settleWaiting, waitStartsMs } from './fold/waits.ts';
 import type { Changes, FoldRecords, Recollection } from './records.ts';
 import type { Measurement, Telemetry } from './telemetry.ts';
 import type {

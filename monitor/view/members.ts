@@ -139,3 +139,8 @@ export function cachedPerView<Result>(
     return results.get(view)!;
   };
 }
+
+/** The leader that executes the commands for a pad without a controller. */
+export function leaderOf(pad: PadView, { zones }: SwarmView): string | null {
+  return (pad.zone === null ? null : zones[pad.zone]?.leader) ?? pad.leader;
+}

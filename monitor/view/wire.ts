@@ -6,16 +6,7 @@
  */
 import type { OperatorVerb, OrderName } from '../../src/roles/index.ts';
 import type { EventName, EventRecord } from '../../src/runtime/trace.ts';
-import type {
-  AlarmView,
-  BrokerView,
-  FiguresView,
-  MonitorView,
-  PadView,
-  RobotView,
-  SwarmView,
-  ZoneView,
-} from './view.ts';
+import type { AlarmView, PadView, RobotView, SwarmView, ZoneView } from './view.ts';
 
 // The page may not import `src` itself.
 export { parseJson } from '../../src/common/json.ts';
@@ -31,20 +22,16 @@ export interface Snapshot {
 }
 
 /** Records replace those with the same id, and null removes one. Absent parts are unchanged. */
-export interface Delta {
+export interface Delta extends Partial<Pick<SwarmView, 'broker' | 'alarms' | 'figures' | 'hub'>> {
   readonly type: 'delta';
   /** One more than the previous message's. After a gap the page requests a new snapshot. */
   readonly seq: number;
   readonly atMs: number;
-  readonly broker?: BrokerView;
   readonly zones?: Readonly<Record<string, ZoneView | null>>;
   readonly robots?: Readonly<Record<string, RobotView | null>>;
   readonly pads?: Readonly<Record<string, PadView | null>>;
-  readonly alarms?: readonly AlarmView[];
   /** Sent with `alarms`, unless that list is complete. */
   readonly omittedAlarms?: number;
-  readonly figures?: FiguresView;
-  readonly hub?: MonitorView;
 }
 
 interface Tick {

@@ -3,7 +3,6 @@
 import type { IncomingMessage } from 'node:http';
 import { ACCESS_LEVELS, type AccessLevel } from '../view/wire.ts';
 import { isLocalClient } from './peer.ts';
-import { rateLimit } from './rate-limit.ts';
 import { type HttpResponse, refusal, tooManyRequests } from './response.ts';
 import { holderBySession } from './session.ts';
 import { headerMistake, type TokenHolder, type Tokens } from './tokens.ts';
@@ -84,4 +83,24 @@ export function hasBearer({ headers }: IncomingMessage): boolean {
 
 function unauthorized(error: string): HttpResponse {
   return { ...refusal(401, error), headers: { 'www-authenticate': 'Bearer' } };
+}
+
+const MAX_KEYS = 1000;
+
+/** A token bucket for each key. The function takes one token, or returns false if there is none. */
+export function rateLimit(burst: number, perSecond: number, wallMs: () => number) {
+  const buckets = new Map<string, { left: number; atMs: number }>();
+  return (key: string): boolean => {
+    const nowMs = wallMs();
+    const bucket = buckets.get(key) ?? { left: burst, atMs: nowMs };
+    // If the clock was set back, refill from the new time.
+    if (nowMs < bucket.atMs) bucket.atMs = nowMs;
+    const left = Math.min(burst, bucket.left + ((nowMs - bucket.atMs) / 1000) * perSecond);
+    if (left < 1) return false;
+    // Evict the least recently used bucket.
+    buckets.delete(key);
+    if (buckets.size >= MAX_KEYS) buckets.delete(buckets.keys().next().value!);
+    buckets.set(key, { left: left - 1, atMs: nowMs });
+    return true;
+  };
 }

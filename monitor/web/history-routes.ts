@@ -2,7 +2,8 @@
 
 import { once } from 'node:events';
 import type { ServerResponse } from 'node:http';
-import type { Queries, Span } from '../history/queries.ts';
+import type { Queries } from '../history/queries.ts';
+import type { Span } from '../history/rows.ts';
 import type { WebMonitor } from './monitor-port.ts';
 import {
   filterOf,

@@ -1,6 +1,6 @@
 /** Strictly validates the query parameters of history requests. Errors suggest a fix. */
 
-import type { Span } from '../history/queries.ts';
+import type { Span } from '../history/rows.ts';
 import { MAX_SERIES_MEMBERS } from '../history/series.ts';
 import { SERIES, type SeriesName } from '../view/wire.ts';
 

@@ -5,12 +5,11 @@ import type { ProgramOutput } from '../../src/runtime/software.ts';
 import type { Queries } from '../history/queries.ts';
 import { type AccessLevel, COMMAND_LIMIT, type Session } from '../view/wire.ts';
 import { answerCommand, type CommandOptions } from './command-route.ts';
-import { type Client, type Gate, type GateOptions, hasBearer } from './gate.ts';
+import { type Client, type Gate, type GateOptions, hasBearer, rateLimit } from './gate.ts';
 import { HISTORY_ROUTES, sendTrace } from './history-routes.ts';
 import type { LiveStreams } from './live-streams.ts';
 import type { WebMonitor } from './monitor-port.ts';
 import { membersOf, ParameterError, rejectUnknownParameters, spanOf } from './parameters.ts';
-import { rateLimit } from './rate-limit.ts';
 import { type HttpResponse, json, refusal, tooManyRequests } from './response.ts';
 import { cookieHeaders } from './session.ts';
 

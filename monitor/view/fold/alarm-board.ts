@@ -6,7 +6,7 @@
  * is found again, it continues with its start.
  */
 
-import { hasEndedInGap, hasLapsed } from '../alarm-end.ts';
+import { hasEndedInGap } from '../alarm-end.ts';
 import { groupAlarms } from '../alarm-groups.ts';
 import { type AlarmId, fixFields, problemKey } from '../alarm-records.ts';
 import { CATCH_UP_MS } from '../records.ts';
@@ -107,7 +107,8 @@ export class AlarmBoard {
     for (const condition of conditions) this.see(condition, nowMs);
     for (const [id, { isCurrent, sinceMs, lastSeenMs, condition }] of entries) {
       if (isCurrent) continue;
-      if (sinceMs === null || hasLapsed(condition, nowMs - lastSeenMs, frozen)) entries.delete(id);
+      const hasLapsed = !frozen && nowMs - lastSeenMs >= condition.holdMs;
+      if (sinceMs === null || hasLapsed) entries.delete(id);
     }
     // Raising a cause releases the consequences that wait for it.
     while (this.raiseDue(nowMs, broker));

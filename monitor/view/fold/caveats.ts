@@ -11,7 +11,7 @@ import { formatList } from '../format.ts';
 import { isOnCable } from '../members.ts';
 import type { SwarmView } from '../view.ts';
 import type { CommandRequest } from '../wire.ts';
-import type { AlarmContext } from './alarm-context.ts';
+import type { AlarmContext } from './condition.ts';
 import { conditionsOf } from './conditions.ts';
 import type { PadFacts, RobotFacts } from './facts.ts';
 import { alarmOf } from './take-alarms.ts';

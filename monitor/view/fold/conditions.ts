@@ -8,14 +8,17 @@ import { advise, FLASH_ALL } from '../../../src/protocol/fix.ts';
 import type { AlarmCode } from '../../../src/protocol/index.ts';
 import type { MonitorCode } from '../alarm-records.ts';
 import { DROP_REASONS } from '../telemetry.ts';
-import type { AlarmContext, ExpiringCertificate } from './alarm-context.ts';
-import { bridgeDown } from './bridge-conditions.ts';
-import { type Condition, condition } from './condition.ts';
+import {
+  type AlarmContext,
+  type Condition,
+  condition,
+  type ExpiringCertificate,
+} from './condition.ts';
 import type { Member, PadFacts, RobotFacts } from './facts.ts';
 import { leftBehind } from './left-behind.ts';
 import { isInMaintenance, UPDATE_REASON } from './maintenance-steps.ts';
-import { clockDrift, ownAlarms } from './member-conditions.ts';
-import { offlineCondition, outageCondition } from './offline-conditions.ts';
+import { bridgeDown, clockDrift, ownAlarms } from './member-conditions.ts';
+import { offlineCondition, outageCondition, unheardRobots } from './offline-conditions.ts';
 import {
   longStay,
   mixedUpPads,
@@ -26,10 +29,14 @@ import {
   updateMixUps,
   updateStall,
 } from './pad-conditions.ts';
-import { unansweredRobot, unansweringPad, updatePassedOver } from './radio-conditions.ts';
 import { alarmOf, NEW_CARD_CODES } from './take-alarms.ts';
-import { unheardRobots } from './unheard-robots.ts';
-import { criticalBattery, refusedWait } from './wait-conditions.ts';
+import {
+  criticalBattery,
+  refusedWait,
+  unansweredRobot,
+  unansweringPad,
+  updatePassedOver,
+} from './wait-conditions.ts';
 import { ZoneAnalysis } from './zone-analysis.ts';
 import { blameFork, overload, zoneConditions } from './zone-conditions.ts';
 

@@ -57,7 +57,7 @@ export interface ListedAlarm extends ReportedAlarm {
   readonly untilMs?: number;
 }
 
-export abstract class MemberFacts {
+abstract class MemberFacts {
   abstract readonly kind: MemberKind;
   readonly id: string;
   /** Listed in the swarm file, and therefore never removed. */
@@ -300,7 +300,7 @@ export class PadFacts extends MemberFacts {
   /** Those of `lastOn` that are offline and not acknowledged. */
   lost: readonly string[] = [];
   /** The guard's report of a robot that never left (left-behind.ts). */
-  leftBehind: { readonly robot: string | null; readonly reporter: MemberFacts } | null = null;
+  leftBehind: { readonly robot: string | null; readonly reporter: Member } | null = null;
   deputy: string | null = null;
   /** Robots that have requested the pad. */
   readonly askers: Set<string> = new Set();
@@ -342,7 +342,7 @@ export class ZoneFacts {
   readonly members: Set<Member> = new Set();
   /** Set while all members are down, and briefly afterwards. Lists those that failed together. */
   outage: {
-    readonly members: ReadonlySet<MemberFacts>;
+    readonly members: ReadonlySet<Member>;
     readonly isOrderly: boolean;
     endedAtMs: number | null;
   } | null = null;

@@ -8,7 +8,7 @@
 
 import type { Measurement } from '../telemetry.ts';
 import type { FiguresView } from '../view.ts';
-import type { CounterIncrease } from './frames.ts';
+import type { CounterIncrease } from './reports.ts';
 
 export const WINDOW_MS = 600_000;
 const SPAN_MS = 10_000;

@@ -8,7 +8,7 @@ import { alarmId } from '../alarm-records.ts';
 import { isPassive } from '../guards.ts';
 import type { PadReport } from '../telemetry.ts';
 import { type Condition, condition } from './condition.ts';
-import type { ListedAlarm, MemberFacts, PadFacts, ZoneFacts } from './facts.ts';
+import type { ListedAlarm, Member, PadFacts, ZoneFacts } from './facts.ts';
 import type { Registry } from './registry.ts';
 import { noteElsewhere } from './stays.ts';
 import { LEFT_ON_PAD } from './take-alarms.ts';
@@ -40,7 +40,7 @@ export function settleLeftBehind(registry: Registry, { members, leader }: ZoneFa
 }
 
 /** Without a leader, any robot may report. Otherwise the last report stands until its robot is back. */
-function standIn(pad: PadFacts, members: ZoneFacts['members']): MemberFacts | undefined {
+function standIn(pad: PadFacts, members: ZoneFacts['members']): Member | undefined {
   const running = [...members].filter((one) => one.member && one.isUp);
   return (
     running.find((one) => one.kind === 'robots' && reportOf(one, pad)) ??
@@ -48,7 +48,7 @@ function standIn(pad: PadFacts, members: ZoneFacts['members']): MemberFacts | un
   );
 }
 
-function reportOf({ id, alarms }: MemberFacts, pad: PadFacts): ListedAlarm | undefined {
+function reportOf({ id, alarms }: Member, pad: PadFacts): ListedAlarm | undefined {
   return alarms.find(
     ({ code, from, pad: about = id }) =>
       code === LEFT_ON_PAD && from === 'state' && about === pad.id,
@@ -75,7 +75,7 @@ export function forgetCleared(registry: Registry, pad: PadFacts): void {
 
 /** Whether the guards contradict the last report of a robot that is down, that it blocks a pad. */
 export function isAccountedFor(
-  member: MemberFacts,
+  member: Member,
   named: string | undefined,
   { pads, context }: ZoneAnalysis,
 ): boolean {

@@ -1,5 +1,5 @@
 import type { MemberState } from '../telemetry.ts';
-import type { MemberFacts, ZoneFacts } from './facts.ts';
+import type { Member, ZoneFacts } from './facts.ts';
 import type { Registry } from './registry.ts';
 import { NEW_CARD_CODES } from './take-alarms.ts';
 
@@ -9,7 +9,7 @@ const MAX_MS = 30 * 60_000;
 /** The reason with which a member stops for a new deployment. */
 export const UPDATE_REASON = 'update';
 
-export function noteMaintenance(registry: Registry, member: MemberFacts, atMs: number): void {
+export function noteMaintenance(registry: Registry, member: Member, atMs: number): void {
   const zone = registry.zones.get(member.zone ?? '');
   if (!zone) return;
   const { maintenance } = zone;
@@ -18,7 +18,7 @@ export function noteMaintenance(registry: Registry, member: MemberFacts, atMs: n
 }
 
 /** Call before the state is applied. */
-export function isMaintenanceStep(member: MemberFacts, state: MemberState): boolean {
+export function isMaintenanceStep(member: Member, state: MemberState): boolean {
   if (state.software?.trial && !member.software?.trial) return true;
   if (
     state.member === false &&
@@ -32,7 +32,7 @@ export function isMaintenanceStep(member: MemberFacts, state: MemberState): bool
 }
 
 /** Call before the member's alarm with this code is listed. */
-export function isNewCard({ alarms }: MemberFacts, code: string): boolean {
+export function isNewCard({ alarms }: Member, code: string): boolean {
   return NEW_CARD_CODES.includes(code as never) && !alarms.some((alarm) => alarm.code === code);
 }
 

@@ -1,20 +1,12 @@
-/** Alarm conditions that a member reports itself, and those of its clock. */
+/** Alarm conditions that a member reports itself, and those of its clock and of the bridge to its plug. */
 
-import { advise, type Fix, roost } from '../../../src/protocol/fix.ts';
+import { advise, type Fix, FLASH_ALL, roost } from '../../../src/protocol/fix.ts';
 import { alarmFix, alarmRecord, withBystanders } from '../../../src/protocol/index.ts';
 import { type AlarmId, alarmId, REPORTED, subjectFields } from '../alarm-records.ts';
 import { ON_PAD_CODES, STRANDED_CODES } from '../alarm-traits.ts';
 import { formatList } from '../format.ts';
-import { blameBridge } from './bridge-conditions.ts';
-import { type Condition, condition, type Finding } from './condition.ts';
-import {
-  type ListedAlarm,
-  type Member,
-  type MemberFacts,
-  nameOf,
-  type PadFacts,
-  type RobotFacts,
-} from './facts.ts';
+import { type AlarmContext, type Condition, condition, type Finding } from './condition.ts';
+import { type ListedAlarm, type Member, nameOf, type PadFacts, type RobotFacts } from './facts.ts';
 import { isAccountedFor } from './left-behind.ts';
 import { alarmOf, FAILED_TURN_CODES, faultOrAlarmIds } from './take-alarms.ts';
 import type { ZoneAnalysis } from './zone-analysis.ts';
@@ -222,7 +214,7 @@ function effectsOfStranding(robot: RobotFacts, zone: ZoneAnalysis): string[] {
   ];
 }
 
-export function clockDrift(member: MemberFacts, { context }: ZoneAnalysis): Condition | null {
+export function clockDrift(member: Member, { context }: ZoneAnalysis): Condition | null {
   const { nowMs, driftBoundPpm } = context;
   const { id, clock } = member;
   const { minDriftPpm: drift, jump } = clock;
@@ -261,4 +253,29 @@ function removalAdvice(robot: RobotFacts, zone: ZoneAnalysis): Fix {
   if (!pad) return '';
   const release = roost('release', pad.id, robot.id);
   return advise` To free the pad, you can also move ${robot.id} out of the way and run ${release}.`;
+}
+
+// The alarm for the hub's bridge, and what it means for the smart plugs behind it.
+
+const BRIDGE_FIX = advise`Check that your other broker is running. If its address or login has changed, correct bridge in the swarm file, and run ${FLASH_ALL}.`;
+
+export function bridgeDown({ bridge, isSnapshot }: AlarmContext): Condition | null {
+  if (bridge === undefined || bridge.up) return null;
+  return condition('bridge-down', null, {
+    text: `The bridge to your other broker is down${bridge.reason === null ? '' : `: ${bridge.reason}`}`,
+    fix: BRIDGE_FIX,
+    graceMs: isSnapshot && bridge.reason !== null ? 0 : undefined,
+    effects: ['Home Assistant and smart plugs on that broker are cut off from the swarm'],
+  });
+}
+
+/** Rewords the alarm of a pad whose plug does not respond. */
+function blameBridge(finding: Finding, pad: PadFacts, context: AlarmContext): Finding {
+  if (context.bridge?.up !== false || context.unbridgedPlugs?.has(pad.id)) return finding;
+  return {
+    ...finding,
+    text: `Pad ${pad.id} cannot reach its smart plug while the bridge is down`,
+    fix: BRIDGE_FIX,
+    causes: [alarmId('bridge-down', null)],
+  };
 }

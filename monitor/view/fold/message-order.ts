@@ -6,7 +6,7 @@
  */
 
 import type { EventRecord } from '../../../src/runtime/trace.ts';
-import type { MemberFacts } from './facts.ts';
+import type { Member } from './facts.ts';
 import type { StateArrival } from './registry.ts';
 
 /** A change is captured within 50 ms and sent within 100 ms. The rest allows for a busy machine. */
@@ -47,6 +47,6 @@ export function noteStateOrder({ member, state, retained, atMs }: StateArrival):
 }
 
 /** Whether the member's last state already includes the event's effect, and what has followed it. */
-export function isLate({ relayedMono }: MemberFacts, { via, mono }: EventRecord): boolean {
+export function isLate({ relayedMono }: Member, { via, mono }: EventRecord): boolean {
   return via !== undefined && relayedMono !== null && mono < relayedMono;
 }

@@ -8,7 +8,7 @@ import { type Fix, partsOf } from '../../../src/protocol/fix.ts';
 import { fixFields } from '../alarm-records.ts';
 import { type NameOf, withNames } from '../members.ts';
 import type { AlarmView } from '../view.ts';
-import type { MemberFacts } from './facts.ts';
+import type { Member } from './facts.ts';
 
 export class Names {
   private readonly given: Map<string, string>;
@@ -34,7 +34,7 @@ export class Names {
   }
 
   /** Applies pending changes, and returns whether there were any. */
-  settle(robots: Iterable<MemberFacts>, pads: Iterable<MemberFacts>): boolean {
+  settle(robots: Iterable<Member>, pads: Iterable<Member>): boolean {
     if (!this.isDirty) return false;
     this.isDirty = false;
     // Members with different files may publish the same name, or another member's ID.

@@ -5,20 +5,12 @@ import { alarmId, type MonitorCode } from '../alarm-records.ts';
 import { compareIds, formatList, formatWholeSeconds } from '../format.ts';
 import { isPassive } from '../guards.ts';
 import { CATCH_UP_MS } from '../records.ts';
-import type { AlarmContext } from './alarm-context.ts';
-import { type Condition, condition, type Finding } from './condition.ts';
-import {
-  type Member,
-  type MemberFacts,
-  nameOf,
-  type PadFacts,
-  type RobotFacts,
-  type ZoneFacts,
-} from './facts.ts';
+import { type AlarmContext, type Condition, condition, type Finding } from './condition.ts';
+import { type Member, nameOf, type PadFacts, type RobotFacts, type ZoneFacts } from './facts.ts';
 import { recordsOf } from './left-behind.ts';
 import { UPDATE_REASON } from './maintenance-steps.ts';
 import { downSinceMs, gatewayOf, RECOVERY_MS, TOGETHER_MS, wasHeard } from './presence.ts';
-import { isElsewhere } from './stays.ts';
+import { isElsewhere, lastOccupantOf } from './stays.ts';
 import type { ZoneAnalysis } from './zone-analysis.ts';
 
 /** A member that announced a restart is back within this time, even on a slow board. */
@@ -67,7 +59,7 @@ export function offlineCondition(member: Member, zone: ZoneAnalysis): Condition 
 }
 
 /** A grace period would also delay the alarms that this one explains, such as a critical battery. */
-function isUpdating(member: MemberFacts, { nowMs }: AlarmContext): boolean {
+function isUpdating(member: Member, { nowMs }: AlarmContext): boolean {
   const sinceMs = downSinceMs(member);
   return member.stopped === UPDATE_REASON && sinceMs !== null && nowMs - sinceMs < RESTART_GRACE_MS;
 }
@@ -82,21 +74,21 @@ function graceOf(member: Member, isOnPad: boolean, context: AlarmContext): numbe
   return isOnPad ? BROKER_ENDS_MS : undefined;
 }
 
-function behindGateway(gateway: MemberFacts, zone: ZoneAnalysis): string[] {
+function behindGateway(gateway: Member, zone: ZoneAnalysis): string[] {
   const behind = zone.behindGateway.filter((one) => gatewayOf(one, zone.context) === gateway);
   if (behind.length === 0) return [];
   const names = formatList(behind.map(({ id }) => id));
   return [`The state of ${names} is unknown, because ${gateway.id} is the gateway`];
 }
 
-function offlineCode(member: MemberFacts): Extract<MonitorCode, `member-${string}`> {
+function offlineCode(member: Member): Extract<MonitorCode, `member-${string}`> {
   if (member.stopped !== null) return 'member-stopped';
   if (member.online === false) return 'member-offline';
   return wasHeard(member) ? 'member-no-data' : 'member-never-connected';
 }
 
 /** How the member is down, as a predicate, and how to bring it back. */
-function describe(member: MemberFacts): { readonly state: string; readonly fix: string } {
+function describe(member: Member): { readonly state: string; readonly fix: string } {
   const { id, stopped, doubt, via } = member;
   const code = offlineCode(member);
   if (stopped === UPDATE_REASON)
@@ -121,7 +113,7 @@ function describe(member: MemberFacts): { readonly state: string; readonly fix: 
   return { state: 'has stopped sending data', fix: `${fix}${age}` };
 }
 
-function acknowledgeHint({ id }: MemberFacts): Fix {
+function acknowledgeHint({ id }: Member): Fix {
   return advise`run ${roost('acknowledge', id)}`;
 }
 
@@ -247,13 +239,79 @@ export function outageCondition({ id, outage }: ZoneFacts, zone: ZoneAnalysis): 
 }
 
 /** After a restart of the broker or the monitor, members appear offline until they reconnect. */
-function mayComeBack(
-  { online, onlineSinceMs, signAtMs }: MemberFacts,
-  context: AlarmContext,
-): boolean {
+function mayComeBack({ online, onlineSinceMs, signAtMs }: Member, context: AlarmContext): boolean {
   const { nowMs, broker, brokerLostAtMs, isSnapshot } = context;
   if (isSnapshot || online !== false) return false;
   const wasBack = signAtMs !== null && signAtMs >= broker.sinceMs;
   if (wasBack || nowMs - broker.sinceMs >= CATCH_UP_MS) return false;
   return onlineSinceMs === null || onlineSinceMs >= brokerLostAtMs - BROKER_ENDS_MS;
+}
+
+// Robots that may be on a pad, and that the monitor has neither heard nor declared down yet, as after
+// a power cut. Most turn out to be starting, so only the alarm that follows this one is notified.
+
+/** Without a sign that the pad is occupied, running robots get time to reconnect. */
+const RECONNECT_MS = 5000;
+
+export function unheardRobots(pad: PadFacts, zone: ZoneAnalysis): Condition | null {
+  const { context } = zone;
+  const placed = lastOccupantOf(context.registry, pad);
+  const isPlaced = placed !== undefined && isUnheard(placed, zone);
+  const robots = isPlaced ? [placed] : unplaced(pad, zone);
+  if (robots.length === 0 || context.isRaised(alarmId('robot-left-on-pad', pad))) return null;
+  const names = formatList(robots.map(({ id }) => id));
+  const pads = isPlaced ? [pad] : zone.pads.filter((one) => mayBeOccupied(one, zone));
+  // Robots whose place is unknown count at one pad only.
+  if (pads[0] !== pad) return null;
+  const gateway = gatewayOf(robots[0]!, context);
+  const isLikely =
+    isPlaced ||
+    pads.some(({ contact }) => contact) ||
+    zone.robots.some(({ waiting }) => waiting?.reason === 'pad-blocked');
+  return condition('robot-unheard', pad, {
+    member: robots.length === 1 ? robots[0]!.id : null,
+    text: `No data yet from ${names}, so ${pads.length === 1 ? nameOf(pad) : 'a pad'} may be occupied`,
+    fix: `Switch on ${names}. If the swarm is just starting, no action is needed.`,
+    effects: zone.waitsAt(pad),
+    causes: gateway ? [alarmId('member-offline', gateway)] : [],
+    mode: 'covered',
+    deferred: true,
+    graceMs: !isLikely ? RECONNECT_MS : context.isSnapshot ? 0 : undefined,
+  });
+}
+
+/** A broker that lost power may have lost the last states, so any unheard robot may be on the pad. */
+function unplaced(pad: PadFacts, zone: ZoneAnalysis): RobotFacts[] {
+  const { nowMs, broker, silentAfterMs } = zone.context;
+  // By then, each of them has its own alarm.
+  if (nowMs - broker.sinceMs > silentAfterMs + 2 * TOGETHER_MS) return [];
+  if (zone.unheard.length === 0 || !mayBeOccupied(pad, zone)) return [];
+  const isReconnecting = nowMs - broker.sinceMs < CATCH_UP_MS;
+  const hasKnownPlace = ({ lastPad, signAtMs, online, keptFromMs }: RobotFacts) =>
+    lastPad !== null ||
+    // A broker that has kept the robot's last will has also kept the state before it.
+    (online === false && keptFromMs !== null) ||
+    (signAtMs !== null && (isReconnecting || broker.sinceMs - signAtMs <= silentAfterMs));
+  return zone.unheard.filter((robot) => !hasKnownPlace(robot) && isUnheard(robot, zone));
+}
+
+function mayBeOccupied(pad: PadFacts, { context }: ZoneAnalysis): boolean {
+  if (pad.corridor || (pad.isUp && pad.contact === false)) return false;
+  return context.registry.robots.get(pad.occupant?.robot ?? '')?.phase !== 'charging';
+}
+
+function isUnheard(robot: RobotFacts, zone: ZoneAnalysis): boolean {
+  // A member that fails now gets its own alarm within a second, unless it is behind a gateway.
+  const isWatched = robot.member && robot.via === null;
+  if (zone.hasCurrentData(robot) && (isWatched || !robot.isUnconfirmed)) return false;
+  if (robot.isRestarting || robot.isAcknowledged) return false;
+  const { context } = zone;
+  // A snapshot raises the robot's own alarm immediately.
+  if (context.isSnapshot && robot.member && robot.online === false) return false;
+  const gateway = gatewayOf(robot, context);
+  return ![
+    alarmId('member-offline', robot),
+    ...(zone.zone?.outage?.endedAtMs === null ? [alarmId('zone-offline', zone)] : []),
+    ...(gateway ? [alarmId('member-offline', gateway)] : []),
+  ].some(context.isRaised);
 }

@@ -13,7 +13,7 @@ import { lengthsFor } from './stay-lengths.ts';
 import { alarmOf, deadPadOf } from './take-alarms.ts';
 import { noteMixUp } from './visits.ts';
 import { causesOfSilence, isBeingServed, waitAdvice } from './wait-conditions.ts';
-import { obstaclesAt } from './waiting.ts';
+import { obstaclesAt } from './waits.ts';
 import { sentence, type ZoneAnalysis } from './zone-analysis.ts';
 
 /** Two robots on a pad is serious, so the alarm stays long enough to be noticed. */

@@ -8,8 +8,8 @@
 
 import { isPassive } from '../guards.ts';
 import type { MemberState, Telemetry } from '../telemetry.ts';
-import type { AlarmContext } from './alarm-context.ts';
-import type { Member, MemberFacts, ZoneFacts } from './facts.ts';
+import type { AlarmContext } from './condition.ts';
+import type { Member, ZoneFacts } from './facts.ts';
 import { type EventArrival, markPadsDirty, type Registry, type StateArrival } from './registry.ts';
 
 /** Members that fail together are noticed within one keepalive or one state interval. */
@@ -129,7 +129,7 @@ function refreshedWithinMs(via: string | null, context: AlarmContext): number {
 }
 
 /** Whether only the member's next state can show if its clock is wrong or it has died. */
-export function isAwaited(member: MemberFacts): boolean {
+export function isAwaited(member: Member): boolean {
   if (member.online === false || member.isBehindGateway) return false;
   if (member.isUnconfirmed) return wasHeard(member) && !(member.isDown && member.isAcknowledged);
   return member.online === true && member.keptFromMs !== null && member.recentAtMs === null;
@@ -174,12 +174,12 @@ function updateOverdue(member: Member, context: AlarmContext): void {
   markChanged(context.registry, member);
 }
 
-export function wasHeard({ online, signAtMs, keptFromMs }: MemberFacts): boolean {
+export function wasHeard({ online, signAtMs, keptFromMs }: Member): boolean {
   return online !== null || signAtMs !== null || keptFromMs !== null;
 }
 
 /** The member that publishes this member's telemetry, if it is another one. */
-export function gatewayOf(member: MemberFacts, { registry, rules }: AlarmContext): Member | null {
+export function gatewayOf(member: Member, { registry, rules }: AlarmContext): Member | null {
   const hasState = member.heardAtMs !== null || member.stale;
   const id = member.via ?? (hasState ? null : rules?.get(member.zone ?? '')?.gateway);
   if (id == null || id === member.id) return null;
@@ -207,11 +207,11 @@ function isCutOff(member: Member, gateway: Member, context: AlarmContext): boole
 }
 
 /** When a member that is down was last known to be up. Null if that was before the monitor started. */
-export function downSinceMs({ online, onlineSinceMs, signAtMs }: MemberFacts): number | null {
+export function downSinceMs({ online, onlineSinceMs, signAtMs }: Member): number | null {
   return online === false ? onlineSinceMs : signAtMs;
 }
 
-function hasFailedWith(member: MemberFacts, atMs: number, unknownMs = atMs): boolean {
+function hasFailedWith(member: Member, atMs: number, unknownMs = atMs): boolean {
   return (downSinceMs(member) ?? unknownMs) >= atMs - TOGETHER_MS;
 }
 

@@ -8,11 +8,10 @@
  */
 import { median } from '../../../src/common/median.ts';
 import type { WaitView } from '../view.ts';
-import type { MemberFacts, PadFacts, RobotFacts } from './facts.ts';
+import type { Member, PadFacts, RobotFacts } from './facts.ts';
 import type { Registry } from './registry.ts';
 import { lengthsFor } from './stay-lengths.ts';
-import { obstacleOf } from './waiting.ts';
-import { isAsking } from './waits.ts';
+import { isAsking, obstacleOf } from './waits.ts';
 
 /** Smaller changes of an expected wait are not published. */
 const NOTICEABLE_MS = 5000;
@@ -180,7 +179,7 @@ function freeInMs(registry: Registry, pad: PadFacts, nowMs: number): number | nu
 }
 
 /** Call after the member has left the registry. */
-export function forgetQueued(registry: Registry, { kind, id }: MemberFacts): void {
+export function forgetQueued(registry: Registry, { kind, id }: Member): void {
   if (kind === 'pads')
     for (const robot of registry.robots.values()) {
       if (robot.wait?.pad !== id) continue;

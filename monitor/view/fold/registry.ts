@@ -7,14 +7,7 @@
 
 import type { EventRecord } from '../../../src/runtime/trace.ts';
 import type { MemberState } from '../telemetry.ts';
-import {
-  type ExpectedMember,
-  type Member,
-  type MemberFacts,
-  PadFacts,
-  RobotFacts,
-  ZoneFacts,
-} from './facts.ts';
+import { type ExpectedMember, type Member, PadFacts, RobotFacts, ZoneFacts } from './facts.ts';
 import { Names } from './names.ts';
 import { StayRecords } from './stay-records.ts';
 
@@ -100,12 +93,12 @@ export class Registry {
     return pad;
   }
 
-  touch(member: MemberFacts): void {
+  touch(member: Member): void {
     this.touched[member.kind].add(member.id);
   }
 
   /** Call when an input to the zone's leader or member counts has changed. */
-  markZoneDirty(member: MemberFacts): void {
+  markZoneDirty(member: Member): void {
     const zone = member.zone === null ? undefined : this.zones.get(member.zone);
     if (zone) this.dirtyZones.add(zone);
   }

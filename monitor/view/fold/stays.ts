@@ -12,7 +12,7 @@ import {
   compareFences,
   type FencePair,
   isSameFence,
-  type MemberFacts,
+  type Member,
   type PadFacts,
   type ReportedStay,
   type RobotFacts,
@@ -351,7 +351,7 @@ function believes({ stay, online }: RobotFacts, lastEntryMs: number, nowMs: numb
 }
 
 /** Call after the member has left the registry. */
-export function forgetStays(registry: Registry, { kind, id }: MemberFacts): void {
+export function forgetStays(registry: Registry, { kind, id }: Member): void {
   if (kind === 'pads')
     for (const robot of registry.robots.values()) {
       if (robot.lastPad === id) robot.lastPad = null;

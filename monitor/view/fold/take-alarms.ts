@@ -10,7 +10,7 @@ import { type AlarmId, reportedAlarmId } from '../alarm-records.ts';
 import { STRANDED_CODES } from '../alarm-traits.ts';
 import type { MemberState } from '../telemetry.ts';
 import type { ReportedAlarm } from '../view.ts';
-import type { ListedAlarm, MemberFacts, PadFacts, RobotFacts } from './facts.ts';
+import type { ListedAlarm, Member, PadFacts, RobotFacts } from './facts.ts';
 
 /** How long an alarm is shown that was sent as an event, and that no state has listed. */
 const EVENT_SHOWN_MS = 60_000;
@@ -37,17 +37,17 @@ export const FAILED_TURN_CODES = codesWith('no-gain', 'unreached', 'defect', 'cr
 export const NEW_CARD_CODES = codesWith('new-card');
 
 /** The member's alarm with one of these codes, according to its state. */
-export function alarmOf(member: MemberFacts, ...codes: AlarmCode[]): ListedAlarm | undefined {
+export function alarmOf(member: Member, ...codes: AlarmCode[]): ListedAlarm | undefined {
   return member.alarms.find(({ code, from }) => from === 'state' && codes.includes(code as never));
 }
 
 /** The pad on which the robot got no charge, even if it has charged elsewhere since. */
-export function deadPadOf({ alarms }: MemberFacts): string | undefined {
+export function deadPadOf({ alarms }: Member): string | undefined {
   return alarms.find(({ code, from }) => code === 'no-charge' && from !== 'event')?.pad;
 }
 
 /** The IDs of the member's fault and of its alarms with these codes. */
-export function faultOrAlarmIds(member: MemberFacts, ...codes: AlarmCode[]): AlarmId[] {
+export function faultOrAlarmIds(member: Member, ...codes: AlarmCode[]): AlarmId[] {
   return member.alarms
     .filter(
       ({ code, from }) => from === 'fault' || (from !== 'kept' && codes.includes(code as never)),
@@ -89,18 +89,18 @@ function isAboutOtherPad(
   return isFailure && pad !== undefined && pad !== (lastPad ?? visit?.pad ?? pad);
 }
 
-export function takeAlarmEvent(member: MemberFacts, alarm: ReportedAlarm, atMs: number): void {
+export function takeAlarmEvent(member: Member, alarm: ReportedAlarm, atMs: number): void {
   const others = member.alarms.filter(({ from, code }) => from !== 'event' || code !== alarm.code);
   list(member, atMs, [...others, { ...alarm, from: 'event', untilMs: atMs + EVENT_SHOWN_MS }]);
 }
 
-export function dropAlarms(member: MemberFacts, isOver: (alarm: ListedAlarm) => boolean): void {
+export function dropAlarms(member: Member, isOver: (alarm: ListedAlarm) => boolean): void {
   if (member.alarms.length > 0) member.alarms = member.alarms.filter((alarm) => !isOver(alarm));
 }
 
 /** Keeps one alarm for each code. The first to be raised has the member's plain ID. */
 function list(
-  member: MemberFacts,
+  member: Member,
   atMs: number,
   given: readonly (ReportedAlarm & Pick<ListedAlarm, 'from' | 'untilMs'>)[],
 ): void {

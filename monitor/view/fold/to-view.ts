@@ -2,12 +2,12 @@
 import { noteOf } from '../../../src/runtime/logbook-text.ts';
 import { type NameOf, withNames } from '../members.ts';
 import type { MemberView, PadView, RobotView, ZoneView } from '../view.ts';
-import type { MemberFacts, PadFacts, RobotFacts, ZoneFacts } from './facts.ts';
+import type { Member, PadFacts, RobotFacts, ZoneFacts } from './facts.ts';
 import { wasHeard } from './presence.ts';
 import { LEFT_ON_PAD } from './take-alarms.ts';
 import { isAsking } from './waits.ts';
 
-function toMemberView(member: MemberFacts, nameOf: NameOf): MemberView {
+function toMemberView(member: Member, nameOf: NameOf): MemberView {
   const { id, zone, online, onlineSinceMs, heardAtMs, stale, boot, standing } = member;
   const { at, leader, epoch, fault, via, health, links, clock } = member;
   const faultCode = member.alarms.find(({ from }) => from === 'fault')?.code;

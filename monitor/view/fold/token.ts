@@ -8,7 +8,7 @@
 
 import { hasController } from '../guards.ts';
 import type { PadReport, ReportedService } from '../telemetry.ts';
-import { compareFences, type FencePair, type MemberFacts, type PadFacts } from './facts.ts';
+import { compareFences, type FencePair, type Member, type PadFacts } from './facts.ts';
 import type { Registry, StateArrival } from './registry.ts';
 
 /** Applies the pads in a member's new state. `before` holds those of its previous state. */
@@ -54,7 +54,7 @@ function applyLeaseReport(
 }
 
 /** Only a pad's guards speak for it: its controller, or else the robots of its zone. */
-export function isGuard(member: MemberFacts, pad: PadFacts): boolean {
+export function isGuard(member: Member, pad: PadFacts): boolean {
   if (member.kind === 'pads') return member === pad;
   return !hasController(pad) && member.zone === pad.zone;
 }
@@ -85,7 +85,7 @@ export function setGrant(
 export function applyTokenReport(
   registry: Registry,
   pad: PadFacts,
-  member: MemberFacts,
+  member: Member,
   heard: Pick<PadReport, 'fence' | 'holder' | 'queue'>,
   atMs: number,
 ): void {
@@ -104,7 +104,7 @@ export function applyTokenReport(
   registry.dirtyPads.add(pad);
 }
 
-function knowsBetter(registry: Registry, member: MemberFacts, { token, zone }: PadFacts): boolean {
+function knowsBetter(registry: Registry, member: Member, { token, zone }: PadFacts): boolean {
   if (!token || member.id === token.reporter || member.id === token.holder) return true;
   if (token.reporter === token.holder) return false;
   return zone !== null && registry.zones.get(zone)?.leader === member.id;
@@ -134,7 +134,7 @@ export function noteController(pad: PadFacts): void {
 }
 
 /** Call after the member has left the registry. */
-export function forgetGrants(registry: Registry, { kind, id }: MemberFacts): void {
+export function forgetGrants(registry: Registry, { kind, id }: Member): void {
   if (kind === 'pads') return;
   for (const pad of registry.pads.values()) if (pad.grants.delete(id)) registry.dirtyPads.add(pad);
 }

@@ -8,15 +8,8 @@ import { ON_PAD_CODES, STRANDED_CODES } from '../alarm-traits.ts';
 import { compareIds, formatList } from '../format.ts';
 import { isPassive, robotsAccept } from '../guards.ts';
 import { isStrandedAtPad } from '../members.ts';
-import type { AlarmContext, RobotRules, ZoneRules } from './alarm-context.ts';
-import {
-  type Member,
-  type MemberFacts,
-  nameOf,
-  type PadFacts,
-  type RobotFacts,
-  type ZoneFacts,
-} from './facts.ts';
+import type { AlarmContext, RobotRules, ZoneRules } from './condition.ts';
+import { type Member, nameOf, type PadFacts, type RobotFacts, type ZoneFacts } from './facts.ts';
 import { downSinceMs, wasHeard } from './presence.ts';
 import { lastOccupantOf } from './stays.ts';
 import { alarmOf, deadPadOf, faultOrAlarmIds } from './take-alarms.ts';
@@ -48,7 +41,7 @@ export class ZoneAnalysis {
   } | null = null;
   private unchargedRobots: RobotFacts[] | null = null;
   private unheardRobots: RobotFacts[] | null = null;
-  private hidden: MemberFacts[] | null = null;
+  private hidden: Member[] | null = null;
   private obstacles: Map<PadFacts, Obstacle | null> | null = null;
 
   constructor(zone: ZoneFacts | null, context: AlarmContext) {
@@ -94,12 +87,12 @@ export class ZoneAnalysis {
   }
 
   /** Whether the member was heard on this connection, or is online with a recent retained state. */
-  hasCurrentData({ signAtMs, recentAtMs, online }: MemberFacts): boolean {
+  hasCurrentData({ signAtMs, recentAtMs, online }: Member): boolean {
     if (signAtMs !== null && signAtMs >= this.context.broker.sinceMs) return true;
     return online === true && recentAtMs !== null;
   }
 
-  get behindGateway(): readonly MemberFacts[] {
+  get behindGateway(): readonly Member[] {
     this.hidden ??= [...this.robots, ...this.pads].filter(({ isBehindGateway }) => isBehindGateway);
     return this.hidden;
   }

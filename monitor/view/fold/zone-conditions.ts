@@ -10,13 +10,7 @@ import { isPassive, robotsAccept } from '../guards.ts';
 import { isOnCable } from '../members.ts';
 import { CATCH_UP_MS } from '../records.ts';
 import { type Condition, condition, type Finding } from './condition.ts';
-import {
-  type MemberFacts,
-  nameOf,
-  type PadFacts,
-  type RobotFacts,
-  type ZoneFacts,
-} from './facts.ts';
+import { type Member, nameOf, type PadFacts, type RobotFacts, type ZoneFacts } from './facts.ts';
 import { HEARING_MS } from './reports.ts';
 import { alarmOf, DEFECT_CODES, FORK_CODE, LINK_CODES, SUSPECT_PAD_CODES } from './take-alarms.ts';
 import type { ZoneAnalysis } from './zone-analysis.ts';
@@ -135,11 +129,8 @@ function noLeader({ leader, online, members }: ZoneFacts, zone: ZoneAnalysis): C
 }
 
 /** A link usually fails for many members at once, so members with the same alarm share one. */
-function lostLinks(
-  members: readonly MemberFacts[],
-  { kind, id, context }: ZoneAnalysis,
-): Condition[] {
-  const linkAlarm = (member: MemberFacts) => alarmOf(member, ...LINK_CODES);
+function lostLinks(members: readonly Member[], { kind, id, context }: ZoneAnalysis): Condition[] {
+  const linkAlarm = (member: Member) => alarmOf(member, ...LINK_CODES);
   const affected = members.filter((one) => linkAlarm(one) && !one.isDown);
   if (affected.length === 0) return [];
   // An outage of the broker or of the member has had its own alarm.
@@ -147,9 +138,9 @@ function lostLinks(
   const brokerBackAtMs = brokerLostAtMs > startedAtMs ? broker.sinceMs : null;
   const isRecent = (atMs: number | null): boolean =>
     atMs !== null && nowMs - atMs < CATCH_UP_MS + LINK_RECOVERS_MS;
-  const mayRecover = (member: MemberFacts): boolean =>
+  const mayRecover = (member: Member): boolean =>
     isRecent(brokerBackAtMs) || isRecent(member.backAtMs) || member.isUnconfirmed;
-  const textOf = (member: MemberFacts) =>
+  const textOf = (member: Member) =>
     alarmOf(member, 'all-links-down') ? ALL_LINKS_DOWN : linkAlarm(member)!.reason;
   return [...Map.groupBy(affected, textOf)].map(([alarm, group]) => {
     const ids = group.map(({ id }) => id).sort(compareIds);
@@ -177,7 +168,7 @@ function lostLinks(
  * Finds two members that both claim to lead. With different epochs, the older claim counts only if
  * it was repeated well after the newer one began, which excludes a frozen leader.
  */
-function twoLeaders(members: readonly MemberFacts[]): [MemberFacts, MemberFacts] | null {
+function twoLeaders(members: readonly Member[]): [Member, Member] | null {
   const claims = members.filter((member) => member.leadsSinceMs !== null && member.isLive);
   // A gateway can deliver claims in any order.
   claims.sort(
@@ -192,7 +183,7 @@ function twoLeaders(members: readonly MemberFacts[]): [MemberFacts, MemberFacts]
   return null;
 }
 
-function keyMismatch(members: readonly MemberFacts[], nowMs: number): Finding | null {
+function keyMismatch(members: readonly Member[], nowMs: number): Finding | null {
   const suspects = members.filter(({ hearing }) => hearing.some(({ misfits }) => misfits > 0));
   const heard = suspects.map((member) => ({ member, ...hearingOf(member, nowMs) }));
   const many = heard.filter(({ misfits }) => misfits >= MIN_MISMATCHES);
@@ -209,7 +200,7 @@ function keyMismatch(members: readonly MemberFacts[], nowMs: number): Finding | 
   };
 }
 
-function hearingOf({ hearing }: MemberFacts, nowMs: number) {
+function hearingOf({ hearing }: Member, nowMs: number) {
   const recent = hearing.filter(({ atMs }) => nowMs - atMs <= HEARING_MS);
   const total = (key: 'misfits' | 'taken') => sum(recent.map((one) => one[key]));
   return { misfits: total('misfits'), taken: total('taken') };

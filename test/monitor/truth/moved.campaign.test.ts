@@ -1,7 +1,7 @@
 /** An owner carries a robot away and presses its button once. The monitor then agrees with the pads. */
 import { describe, expect, test } from 'vitest';
 import { answersTo } from '../../../monitor/page/swarm/command-options.ts';
-import { leaderOf } from '../../../monitor/view/moved.ts';
+import { leaderOf } from '../../../monitor/view/members.ts';
 import { parseScenario } from '../../../sim/file/read.ts';
 import { MonitoredRun } from './monitored-run.ts';
 
