@@ -5,7 +5,7 @@
 
 import type { Software } from '../../src/runtime/software.ts';
 import type { EventRecord } from '../../src/runtime/trace.ts';
-import type { MemberState, Telemetry } from '../view/telemetry.ts';
+import type { MemberState, Message } from '../view/telemetry.ts';
 import { RowWriter } from './clock.ts';
 import type { Statements } from './rows.ts';
 
@@ -20,7 +20,6 @@ export type MaintenanceCode = keyof typeof MAINTENANCE_TEXTS;
 
 /** Empty for a release that does not publish its software. */
 type Installed = Partial<Software>;
-type StateMessage = Extract<Telemetry, { what: 'state' }>;
 
 interface Member extends Required<Pick<MemberState, 'zone' | 'boot' | 't' | 'mono'>> {
   readonly standing: MemberState['standing'];
@@ -50,7 +49,7 @@ export class MaintenanceRecorder extends RowWriter {
       this.installed.set(String(member), JSON.parse(String(notes)));
   }
 
-  state({ id, kind, state, retained }: StateMessage, atMs: number): void {
+  state({ id, kind, state, retained }: Message<'state'>, atMs: number): void {
     const before = this.members.get(id);
     // A retained state may be older than what is already known.
     if (retained && before) return;

@@ -93,7 +93,7 @@ CREATE TABLE IF NOT EXISTS watches (
   id INTEGER PRIMARY KEY, at_ms INTEGER NOT NULL DEFAULT 0, until_ms INTEGER, gap TEXT);
 CREATE INDEX IF NOT EXISTS watches_at ON watches (at_ms);
 
--- period: JSON, as in periods.ts.
+-- period: JSON, as in clock.ts.
 CREATE TABLE IF NOT EXISTS periods (id INTEGER PRIMARY KEY, period TEXT NOT NULL DEFAULT '');
 `;
 

@@ -1,7 +1,7 @@
 /** Writes members' events, faults and battery levels to the history, and passes events to pages. */
 
 import type { History } from '../history/history.ts';
-import type { Telemetry } from '../view/telemetry.ts';
+import type { Message, Telemetry } from '../view/telemetry.ts';
 import type { HistoryEvent } from '../view/wire.ts';
 
 const MAX_MEMBERS = 20_000;
@@ -44,7 +44,7 @@ export class Recorder {
     else if (telemetry.what === 'state') this.state(telemetry, atMs);
   }
 
-  private event(record: Extract<Telemetry, { what: 'event' }>['event'], atMs: number): void {
+  private event(record: Message<'event'>['event'], atMs: number): void {
     const { history, onEvent } = this.options;
     const { from, event } = record;
     const pad = typeof record.pad === 'string' ? record.pad : null;
@@ -54,7 +54,7 @@ export class Recorder {
     onEvent(history?.event(entry, this.zoneOf(from)) ?? { id: this.lastId, ...entry });
   }
 
-  private state(telemetry: Extract<Telemetry, { what: 'state' }>, atMs: number): void {
+  private state(telemetry: Message<'state'>, atMs: number): void {
     const { history } = this.options;
     const { id, kind, state, retained } = telemetry;
     if (!this.members.has(id) && this.members.size >= MAX_MEMBERS) return;

@@ -70,10 +70,9 @@ export function screen(view: SwarmView, look: TopState, frame: Frame, paint: Pai
   // Alarms also get the lines that the robots do not need. Three are the title, header and footer.
   const unused = height - 3 - notes.length - pads.length - robots.length;
   const room = Math.max(1, Math.floor(height * ALARM_SHARE), unused);
-  const alarms = alarmLines(
-    view.alarms.filter(({ zone }) => zone === null || inZone(zone)),
-    { nowMs: view.atMs, width, room, omitted: view.omittedAlarms ?? 0 },
-    paint,
+  const inView = view.alarms.filter(({ zone }) => zone === null || inZone(zone));
+  const alarms = alarmLines(inView, view, { width, height: room }).map(([tone, text]) =>
+    paint(tone, truncate(text, width)),
   );
   const above = [titleLine(view, look, width, paint), ...notes, ...alarms, ...pads];
   const page = Math.max(1, height - above.length - 2);
@@ -87,9 +86,12 @@ export function screen(view: SwarmView, look: TopState, frame: Frame, paint: Pai
   const rows = shown.map((robot) => robotLine(robot, robotFrame, paint));
   const blank = Array.from({ length: page - rows.length }, () => '');
   const lines = [...above, headLine(robotFrame, paint), ...rows, ...blank];
-  lines.push(
-    footLine(look, { robots: robots.length, from: scroll, shown: rows.length }, width, paint),
-  );
+  const count = plural(robots.length, 'robot');
+  const range =
+    rows.length < robots.length
+      ? `${scroll + 1} to ${scroll + rows.length} of ${robots.length} robots`
+      : count;
+  lines.push(footLine(look, range, width, paint));
   return { lines: lines.slice(0, height), robots: robots.length, page };
 }
 
@@ -132,21 +134,8 @@ function countsText(view: SwarmView, zone: string | null): string {
   ].join(', ');
 }
 
-interface Shown {
-  readonly robots: number;
-  readonly from: number;
-  readonly shown: number;
-}
-
-function footLine(
-  look: TopState,
-  { robots, from, shown }: Shown,
-  width: number,
-  paint: Paint,
-): string {
+function footLine(look: TopState, range: string, width: number, paint: Paint): string {
   if (look.typing) return truncate(`search: ${look.search}_`, width);
-  const range =
-    shown < robots ? `${from + 1} to ${from + shown} of ${robots} robots` : plural(robots, 'robot');
   const search = look.search === '' ? '' : ` matching "${look.search}"`;
   const text = ` ${range}${search}, by ${look.sort === 'phase' ? 'status' : look.sort}   q quit  s sort  / search  z zone  ? help`;
   return paint('faint', truncate(text, width));
@@ -186,21 +175,15 @@ function visibleRobots(view: SwarmView, look: TopState): RobotView[] {
         .toLowerCase()
         .includes(wanted),
     )
-    .sort((a, b) => compare(look.sort, a, b) || compareIds(a.name ?? a.id, b.name ?? b.id));
+    .sort((a, b) => ORDERS[look.sort](a, b) || compareIds(a.name ?? a.id, b.name ?? b.id));
 }
 
-function compare(sort: Sort, a: RobotView, b: RobotView): number {
-  switch (sort) {
-    case 'name':
-      return 0;
-    case 'battery':
-      return (a.battery ?? 101) - (b.battery ?? 101);
-    case 'phase':
-      return (a.phase ?? '~').localeCompare(b.phase ?? '~');
-    case 'queue':
-      return turn(a) - turn(b);
-  }
-}
+const ORDERS: Readonly<Record<Sort, (a: RobotView, b: RobotView) => number>> = {
+  name: () => 0,
+  battery: (a, b) => (a.battery ?? 101) - (b.battery ?? 101),
+  phase: (a, b) => (a.phase ?? '~').localeCompare(b.phase ?? '~'),
+  queue: (a, b) => turn(a) - turn(b),
+};
 
 /** Sort key: robots on a pad, then waiting robots in queue order, then the rest. */
 function turn({ pad, wait }: RobotView): number {
@@ -263,18 +246,10 @@ function nextText({ queue }: PadView, { nameOf }: RowFrame): string {
 
 const INDENT = '   ';
 
-interface AlarmFrame {
-  readonly nowMs: number;
-  readonly width: number;
-  /** The maximum number of lines. */
-  readonly room: number;
-  /** The number of alarms that the view omits. */
-  readonly omitted: number;
-}
-
 /** Each cause on one line, and beneath it as much detail as there is room for. */
-function alarmLines(alarms: readonly AlarmView[], frame: AlarmFrame, paint: Paint): string[] {
-  const { nowMs, width, room, omitted } = frame;
+function alarmLines(alarms: readonly AlarmView[], view: SwarmView, size: Size): Part[] {
+  const { atMs: nowMs, omittedAlarms: omitted = 0 } = view;
+  const { width, height: room } = size;
   const groups = groupAlarms(alarms);
   const fits = omitted === 0 && groups.length <= room;
   // The first cause is shown even if that leaves no line for the count of the others.
@@ -295,7 +270,7 @@ function alarmLines(alarms: readonly AlarmView[], frame: AlarmFrame, paint: Pain
     .slice(shown.length)
     .reduce((sum, { consequences }) => sum + 1 + consequences.length, omitted);
   if (rest > 0) lines.push(['bad', `${INDENT}and ${plural(rest, 'more alarm')}`]);
-  return lines.slice(0, room).map(([tone, text]) => paint(tone, truncate(text, width)));
+  return lines.slice(0, room);
 }
 
 /** The consequences, then the fix. If they do not fit when wrapped, each gets one line. */

@@ -21,7 +21,7 @@ import {
   updatePresence,
 } from './fold/presence.ts';
 import { forgetQueued } from './fold/queues.ts';
-import { Registry, type RegistryOptions } from './fold/registry.ts';
+import { isOfRobot, Registry, type RegistryOptions } from './fold/registry.ts';
 import { settle, settleMembership } from './fold/settle.ts';
 import { detectOverlap, forgetStays } from './fold/stays.ts';
 import { takeAvailability, takeEvent, takeState } from './fold/take-message.ts';
@@ -29,7 +29,7 @@ import { toPadView, toRobotView, toZoneView } from './fold/to-view.ts';
 import { forgetGrants, noteController } from './fold/token.ts';
 import { checkWaitForGap, forgetRequests, settleWaiting, waitStartsMs } from './fold/waits.ts';
 import type { Changes, FoldRecords, Recollection } from './records.ts';
-import type { Measurement, Telemetry } from './telemetry.ts';
+import type { Measurement, Message, Telemetry } from './telemetry.ts';
 import type {
   AlarmView,
   BrokerView,
@@ -50,7 +50,7 @@ export interface FoldOptions extends AlarmOptions, RegistryOptions {
   readonly monitorOutageEffect?: string;
 }
 
-type MemberMessage = Telemetry & { what: 'availability' | 'state' | 'event' };
+type MemberMessage = Message<'availability' | 'state' | 'event'>;
 
 /**
  * Minimum intervals between alarm evaluations, and between updates of figures and expected waits.
@@ -118,36 +118,26 @@ export class SwarmFold {
     const member =
       telemetry.kind === 'robots' ? registry.robot(telemetry.id) : registry.pad(telemetry.id);
     if (!member) return null;
+    const arrival = { registry, member, atMs };
     if (member.kind === 'pads') noteController(member);
     if (isSignOfLife(telemetry)) {
       noteSignOfLife(registry, member, atMs);
       // The availability may be an earlier last will, or a retained message that never came.
       if (member.online !== true && telemetry.what !== 'availability')
-        takeAvailability(
-          registry,
-          member,
-          { online: true, retained: member.online === null },
-          atMs,
-        );
+        takeAvailability(arrival, { online: true, retained: member.online === null });
     } else if (telemetry.what === 'state')
       checkRetainedAge(member, telemetry.state, this.context());
     let measurement: Measurement | null = null;
-    switch (telemetry.what) {
-      case 'availability':
-        takeAvailability(registry, member, telemetry, atMs);
-        break;
-      case 'state': {
-        const { state, retained } = telemetry;
-        const growth = takeState({ registry, member, state, retained, atMs });
-        if (growth) figures.noteIncrease(growth, atMs);
-        break;
-      }
-      case 'event':
-        if (member.kind === 'robots')
-          checkWaitForGap(member, telemetry.event, atMs, this.broker.sinceMs);
-        measurement = takeEvent({ registry, member, event: telemetry.event, atMs });
-        if (measurement) figures.noteMeasurement(measurement, atMs);
-        break;
+    if (telemetry.what === 'availability') takeAvailability(arrival, telemetry);
+    else if (telemetry.what === 'state') {
+      const { state, retained } = telemetry;
+      const growth = takeState({ registry, member, atMs, state, retained });
+      if (growth) figures.noteIncrease(growth, atMs);
+    } else {
+      const ofEvent = { registry, member, atMs, event: telemetry.event };
+      if (isOfRobot(ofEvent)) checkWaitForGap(ofEvent, this.broker.sinceMs);
+      measurement = takeEvent(ofEvent);
+      if (measurement) figures.noteMeasurement(measurement, atMs);
     }
     if (member.kind === 'robots') settleWaiting(registry, member, atMs);
     return measurement;
@@ -263,7 +253,7 @@ export class SwarmFold {
     if (atMs > this.nowMs) this.nowMs = atMs;
   }
 
-  private takeCleared({ kind, id }: Telemetry & { what: 'cleared' }): void {
+  private takeCleared({ kind, id }: Message<'cleared'>): void {
     const member = this.registry[kind].get(id);
     if (!member) return;
     if (member.expected) forgetPresence(this.registry, member);

@@ -21,6 +21,8 @@ export type Telemetry =
       readonly stateT?: number;
     };
 
+export type Message<What extends Telemetry['what']> = Telemetry & { readonly what: What };
+
 /** A retained message may be old. */
 type MemberMessage =
   | { readonly what: 'availability'; readonly online: boolean; readonly retained: boolean }

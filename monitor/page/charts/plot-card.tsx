@@ -31,7 +31,7 @@ interface Props {
 }
 
 export function PlotCard(props: Props) {
-  const { known, name, members = [], following, title, span, children, plotOf, onZoom } = props;
+  const { known, name, members = [], following, title, span, children, plotOf } = props;
   const { columns, problem } = useSeries(name, known ? members : null, span, following);
   const plot = useMemo(() => columns && plotOf(columns), [columns]);
   const [box, widthPx] = useSize<HTMLDivElement>();
@@ -61,24 +61,22 @@ export function PlotCard(props: Props) {
           {plot === null ? (
             <p class="ch-empty">{problem === null ? 'Loading...' : ''}</p>
           ) : hasData && widthPx > 0 ? (
-            <PlotCanvas
-              plot={plot}
-              span={span}
-              widthPx={widthPx}
-              onZoom={onZoom}
-              onCursor={setColumn}
-            />
+            <PlotCanvas {...props} plot={plot} widthPx={widthPx} onCursor={setColumn} />
           ) : (
             <p class="ch-empty">No data in this range.</p>
           )}
         </div>
-        {plot !== null && hasData && <Figures plot={plot} column={column} />}
+        {plot !== null && hasData && <Figures title={title} plot={plot} column={column} />}
       </div>
     </section>
   );
 }
 
-function Figures({ plot, column }: { readonly plot: Plot; readonly column: number | null }) {
+interface FiguresProps extends Pick<CanvasProps, 'title' | 'plot'> {
+  readonly column: number | null;
+}
+
+function Figures({ title, plot, column }: FiguresProps) {
   const atMs = column === null ? undefined : plot.atMs[column];
   const say = (value: number | null | undefined) =>
     value === null || value === undefined ? '–' : plot.format(value);
@@ -87,7 +85,7 @@ function Figures({ plot, column }: { readonly plot: Plot; readonly column: numbe
   return (
     <table class="ch-figures">
       <caption class="visually-hidden">
-        {plot.title}, until {dayAndTime(lastMs, 'second', offsetMs)}
+        {title}, until {dayAndTime(lastMs, 'second', offsetMs)}
       </caption>
       <thead>
         <tr>
@@ -141,11 +139,9 @@ function Swatch({ line }: { readonly line: Line }) {
 // New data or a new span updates the plot without rebuilding it. A canvas cannot use CSS variables,
 // so colours are read from the style sheet whenever the theme changes.
 
-interface CanvasProps {
+interface CanvasProps extends Pick<Props, 'title' | 'span' | 'onZoom'> {
   readonly plot: Plot;
-  readonly span: Span;
   readonly widthPx: number;
-  onZoom(span: Span): void;
   /** Called with the column under the cursor, or null when the cursor leaves. */
   onCursor(column: number | null): void;
 }
@@ -155,7 +151,7 @@ const DAY_MS = 86_400_000;
 const SYNC = 'roost-charts';
 
 function PlotCanvas(props: CanvasProps) {
-  const { plot, span, widthPx } = props;
+  const { title, plot, span, widthPx } = props;
   const container = useRef<HTMLDivElement>(null);
   const drawing = useRef<uPlot | null>(null);
   const newest = useRef(props);
@@ -172,7 +168,7 @@ function PlotCanvas(props: CanvasProps) {
       made.destroy();
     };
     // The width is handled by the next effect.
-  }, [plot.id, shape, theme.value]);
+  }, [shape, theme.value]);
 
   useEffect(() => drawing.current?.setSize({ width: widthPx, height: HEIGHT_PX }), [widthPx]);
   useEffect(() => drawing.current?.setData(dataOf(plot)), [plot, span]);
@@ -183,7 +179,7 @@ function PlotCanvas(props: CanvasProps) {
       class="ch-canvas"
       ref={container}
       role="img"
-      aria-label={`${plot.title}: ${names}; see the table`}
+      aria-label={`${title}: ${names}; see the table`}
     />
   );
 }

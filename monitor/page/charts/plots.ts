@@ -31,8 +31,6 @@ export interface Line {
 }
 
 export interface Plot {
-  readonly id: string;
-  readonly title: string;
   /** A sentence that explains the chart. */
   readonly note: string;
   readonly atMs: readonly number[];
@@ -61,7 +59,7 @@ export function batteryPlot(columns: Columns, spread: boolean, note: string, nam
   const ids = spread ? ['highest', 'median', 'lowest'] : Object.keys(shown.series).sort(compareIds);
   const colours = spread ? [3, 1, 2] : ids.map((_, index) => 1 + (index % COLOURS));
   return {
-    ...basis('battery', 'Batteries', note, columns),
+    ...basis(note, columns),
     lines: ids.map((id, index) =>
       lineOf(id, spread ? id : nameOf(id), `series-${colours[index]}`, shown, index),
     ),
@@ -74,8 +72,6 @@ export function batteryPlot(columns: Columns, spread: boolean, note: string, nam
 export function waitPlot(columns: Columns): Plot {
   return {
     ...basis(
-      'wait',
-      'Wait times',
       'Time from request to admission, even if the robot kept working, over the preceding 10 minutes.',
       columns,
     ),
@@ -91,8 +87,6 @@ export function waitPlot(columns: Columns): Plot {
 export function framesPlot(columns: Columns): Plot {
   return {
     ...basis(
-      'frames-per-entry',
-      'Frames per admission',
       'All protocol frames, including heartbeats and renewals, over the preceding 10 minutes.',
       columns,
     ),
@@ -114,7 +108,7 @@ export function radioPlot(columns: Columns): Plot {
   const groups = GROUPS.filter(({ id }) => series[id] !== undefined);
   const drawn = stacked(groups.map(({ id }) => series[id]!));
   return {
-    ...basis('radio-share', 'Radio usage', 'Share of the radio traffic, by purpose.', columns),
+    ...basis('Share of the radio traffic, by purpose.', columns),
     lines: groups.map(({ id, name }, index) => ({
       ...lineOf(id, name, id, grouped, 0),
       drawn: drawn[index]!,
@@ -125,9 +119,9 @@ export function radioPlot(columns: Columns): Plot {
   };
 }
 
-function basis(id: string, title: string, note: string, { atMs, gaps = [] }: Columns): Plot {
+function basis(note: string, { atMs, gaps = [] }: Columns): Plot {
   const format = (value: number) => String(value);
-  return { id, title, note, atMs, gaps, lines: [], areas: [], yMax: null, steps: null, format };
+  return { note, atMs, gaps, lines: [], areas: [], yMax: null, steps: null, format };
 }
 
 function lineOf(id: string, name: string, colour: string, columns: Columns, index: number): Line {

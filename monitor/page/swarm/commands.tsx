@@ -134,7 +134,6 @@ export function CommandButtons({ member, choices }: ButtonsProps) {
           key={asking}
           commandText={chosen[1]}
           busy={busy}
-          live={store.live.value.up}
           confirm={(reason) => void send(chosen[0], chosen[1], reason)}
           cancel={() => setAsking(null)}
         />
@@ -149,12 +148,11 @@ export function CommandButtons({ member, choices }: ButtonsProps) {
 interface ConfirmProps {
   readonly commandText: CommandText;
   readonly busy: boolean;
-  readonly live: boolean;
   readonly confirm: (reason: string | null) => void;
   readonly cancel: () => void;
 }
 
-export function Confirm({ commandText, busy, live, confirm, cancel }: ConfirmProps) {
+export function Confirm({ commandText, busy, confirm, cancel }: ConfirmProps) {
   const [reason, setReason] = useState('');
   const field = useId();
   const does = useId();
@@ -171,7 +169,9 @@ export function Confirm({ commandText, busy, live, confirm, cancel }: ConfirmPro
       }}
     >
       <p id={does}>{commandText.does}</p>
-      {!live && <p class="not-live">The page is not live. The state may have changed.</p>}
+      {!store.live.value.up && (
+        <p class="not-live">The page is not live. The state may have changed.</p>
+      )}
       {!commandText.request?.reason && (
         <>
           <label for={field}>Reason {commandText.needsReason ? '(required)' : '(optional)'}</label>

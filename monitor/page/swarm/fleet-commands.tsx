@@ -62,7 +62,6 @@ export function FleetCommands({ ids }: { readonly ids: readonly string[] }) {
           key={current.verb}
           commandText={current}
           busy={busy}
-          live={store.live.value.up}
           confirm={(reason) => void send(current, reason)}
           cancel={close}
         />

@@ -3,7 +3,7 @@
 import { useMemo } from 'preact/hooks';
 import { plural } from '../../view/format.ts';
 import { useViewEachSecond } from '../store.ts';
-import { type MapItem, type MapScene, sceneOf } from './map-scene.ts';
+import { type MapScene, sceneOf } from './map-scene.ts';
 import './map.css';
 
 export function SwarmMap({ zone }: { readonly zone: string | null }) {
@@ -47,25 +47,23 @@ function Drawing({ scene }: { readonly scene: MapScene }) {
           </text>
         </g>
       ))}
-      {robots.map((robot) => (
-        <Robot key={robot.id} robot={robot} />
+      {robots.map(({ id, name, x, y, look }) => (
+        <g
+          key={id}
+          class="map-robot"
+          data-look={look}
+          style={{ transform: `translate(${x}px, ${y}px)` }}
+        >
+          <circle r={1.6} />
+          <text y={-2} dy="-0.35em">
+            {name}
+          </text>
+        </g>
       ))}
       <path class="map-scale" d={`M2 ${height - 2}v1h${scale.length}v-1`} />
       <text class="map-metres" x={3 + scale.length} y={height - 1}>
         {scale.metres} m
       </text>
     </svg>
-  );
-}
-
-function Robot({ robot }: { readonly robot: MapItem }) {
-  const { name, x, y, look } = robot;
-  return (
-    <g class="map-robot" data-look={look} style={{ transform: `translate(${x}px, ${y}px)` }}>
-      <circle r={1.6} />
-      <text y={-2} dy="-0.35em">
-        {name}
-      </text>
-    </g>
   );
 }

@@ -1,8 +1,11 @@
 /** Status badges beside a member's name: offline, stale, fault, alarm, held and others. */
 
+import { explainWait } from '../../view/blockers.ts';
 import { parkedByText, phaseLabel } from '../../view/format.ts';
 import { isRemoved, isUnheard } from '../../view/members.ts';
-import type { PadView, RobotView } from '../../view/view.ts';
+import type { PadView, RobotView, SwarmView, WaitingView } from '../../view/view.ts';
+import { useNamed } from '../member-name.tsx';
+import { store, useView } from '../store.ts';
 import { Age } from './ages.tsx';
 import { SoftwareMarks } from './software.tsx';
 
@@ -47,5 +50,31 @@ export function MemberMarks({ member }: { readonly member: RobotView | PadView }
       )}
       <SoftwareMarks member={member} />
     </span>
+  );
+}
+
+/** The reason and its hint, with names in place of IDs. */
+export function useWaitText(waiting: WaitingView | null) {
+  const explain = (view: SwarmView | null) => waiting && explainWait(view, waiting);
+  const label = useNamed(useView((view) => explain(view)?.label ?? '', [waiting]));
+  const text = explain(store.view.peek());
+  const hint = useNamed(text?.hint ?? '');
+  return text && { ...text, label, hint: hint || null };
+}
+
+/** Why a robot waits, where the reason is not just the queue. */
+export function WaitReason({ waiting }: { readonly waiting: WaitingView | null }) {
+  const text = useWaitText(waiting?.reason === 'queue' ? null : waiting);
+  if (text === null) return null;
+  const { label, hint } = text;
+  return (
+    <>
+      {' '}
+      <span class="marks">
+        <span class={text.needsAction ? 'mark bad' : 'mark warn'} title={hint || undefined}>
+          {label}
+        </span>
+      </span>
+    </>
   );
 }

@@ -16,11 +16,10 @@ import { Age, Expected, Heard, Moment } from './ages.tsx';
 import { Battery } from './battery.tsx';
 import { Commands } from './commands.tsx';
 import { Fact, PanelFacts } from './facts.tsx';
-import { MemberMarks } from './member-marks.tsx';
+import { MemberMarks, useWaitText } from './member-marks.tsx';
 import { Occupant, Queue } from './pads.tsx';
 import { QueuePosition, RobotStatus } from './robots.tsx';
 import { SoftwareFacts } from './software.tsx';
-import { useWaitText } from './wait-reason.tsx';
 import './member-history.css';
 import './member-panel.css';
 

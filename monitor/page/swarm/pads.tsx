@@ -16,13 +16,12 @@ import { DAY_MS, useRecent } from '../timeline/use-history-query.ts';
 import { Age, Expected, Moment } from './ages.tsx';
 import { Battery } from './battery.tsx';
 import { ChargeCount } from './charges.tsx';
-import { MemberMarks } from './member-marks.tsx';
+import { MemberMarks, WaitReason } from './member-marks.tsx';
 import { Pager } from './pager.tsx';
 import { Phase } from './phase.tsx';
 import { pageOf } from './robot-order.ts';
 import { softwareText } from './software.tsx';
 import { statusLabel, vacancyLabel } from './status.ts';
-import { WaitReason } from './wait-reason.tsx';
 import './pads.css';
 
 const PER_PAGE = 12;

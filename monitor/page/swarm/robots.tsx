@@ -15,7 +15,7 @@ import { MemberLink } from '../member-name.tsx';
 import { useView, useViewEachSecond } from '../store.ts';
 import { Age, Expected } from './ages.tsx';
 import { Battery } from './battery.tsx';
-import { MemberMarks } from './member-marks.tsx';
+import { MemberMarks, WaitReason } from './member-marks.tsx';
 import { Pager } from './pager.tsx';
 import { Phase } from './phase.tsx';
 import {
@@ -26,7 +26,6 @@ import {
   type Sorting,
 } from './robot-order.ts';
 import { softwareText } from './software.tsx';
-import { WaitReason } from './wait-reason.tsx';
 import './robots.css';
 
 const loadCommands = async () => (await import('./fleet-commands.tsx')).FleetCommands;

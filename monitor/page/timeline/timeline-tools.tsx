@@ -1,20 +1,21 @@
 /**
  * The timeline's toolbar: range presets, live follow, zone, page of pads, link and trace export.
  */
+
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Span } from '../../viewer/span.ts';
 import { RangeButtons } from '../range-buttons.tsx';
+import { store } from '../store.ts';
 import type { LaneFilter, LaneSelection } from './lane-selection.ts';
 import { PRESETS, rounded } from './span.ts';
 
-interface Props {
+interface ToolsProps {
   /** The visible range. */
   readonly view: Span;
   /** The length of the range that follows the present; null while paused. */
   readonly followedMs: number | null;
   readonly selection: LaneSelection | null;
   readonly choice: LaneFilter;
-  readonly swarm: string | null;
   /** The URL of the current view. */
   link(): string;
   /** Null pauses. */
@@ -22,8 +23,8 @@ interface Props {
   onChoice(choice: LaneFilter): void;
 }
 
-export function TimelineTools(props: Props) {
-  const { view, followedMs, selection, choice, swarm, onFollow, onChoice } = props;
+export function TimelineTools(props: ToolsProps) {
+  const { view, followedMs, selection, choice, onFollow, onChoice } = props;
   const { allZones = [], pages = 1, page = 0, allPads = 0 } = selection ?? {};
   const { fromMs, toMs } = rounded(view);
   return (
@@ -86,7 +87,7 @@ export function TimelineTools(props: Props) {
         <a
           class="tl-export"
           href={`api/history/trace?from=${fromMs}&to=${toMs}`}
-          download={`${swarm ?? 'swarm'}-${fromMs}.ndjson`}
+          download={`${store.view.peek()?.swarm ?? 'swarm'}-${fromMs}.ndjson`}
           title="Download the events in this range. Open the file with roost view."
         >
           Export as trace

@@ -99,7 +99,6 @@ export function TimelineView() {
         followedMs={following ? lengthMs : null}
         selection={picture?.ground ?? null}
         choice={choice}
-        swarm={swarm?.swarm ?? null}
         link={link}
         onFollow={follow}
         onChoice={setChoice}

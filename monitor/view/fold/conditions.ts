@@ -19,49 +19,34 @@ import { leftBehind } from './left-behind.ts';
 import { isInMaintenance, UPDATE_REASON } from './maintenance-steps.ts';
 import { bridgeDown, clockDrift, ownAlarms } from './member-conditions.ts';
 import { offlineCondition, outageCondition, unheardRobots } from './offline-conditions.ts';
-import {
-  longStay,
-  mixedUpPads,
-  noCharge,
-  outOfService,
-  overlap,
-  stalledQueue,
-  updateMixUps,
-  updateStall,
-} from './pad-conditions.ts';
+import * as padChecks from './pad-conditions.ts';
 import { alarmOf, NEW_CARD_CODES } from './take-alarms.ts';
-import {
-  criticalBattery,
-  refusedWait,
-  unansweredRobot,
-  unansweringPad,
-  updatePassedOver,
-} from './wait-conditions.ts';
+import * as waitChecks from './wait-conditions.ts';
 import { ZoneAnalysis } from './zone-analysis.ts';
 import { blameFork, overload, zoneConditions } from './zone-conditions.ts';
 
 type Check<One> = (member: One, zone: ZoneAnalysis) => Condition | null;
 
 /** These update the facts that depend on the analysis of a zone. */
-const PAD_UPDATES = [updateStall, updatePassedOver, updateMixUps];
+const PAD_UPDATES = [padChecks.updateStall, waitChecks.updatePassedOver, padChecks.updateMixUps];
 const MEMBER_CHECKS = [offlineCondition, clockDrift];
 const ROBOT_CHECKS: readonly Check<RobotFacts>[] = [
   ...MEMBER_CHECKS,
-  criticalBattery,
-  refusedWait,
-  unansweredRobot,
-  mixedUpPads,
+  waitChecks.criticalBattery,
+  waitChecks.refusedWait,
+  waitChecks.unansweredRobot,
+  padChecks.mixedUpPads,
 ];
 const PAD_CHECKS: readonly Check<PadFacts>[] = [
   ...MEMBER_CHECKS,
-  overlap,
+  padChecks.overlap,
   leftBehind,
   unheardRobots,
-  stalledQueue,
-  longStay,
-  outOfService,
-  noCharge,
-  unansweringPad,
+  padChecks.stalledQueue,
+  padChecks.longStay,
+  padChecks.outOfService,
+  padChecks.noCharge,
+  waitChecks.unansweringPad,
 ];
 
 export function conditionsOf(context: AlarmContext): Condition[] {

@@ -7,10 +7,16 @@
  */
 
 import { isPassive } from '../guards.ts';
-import type { MemberState, Telemetry } from '../telemetry.ts';
+import type { MemberState, Message } from '../telemetry.ts';
 import type { AlarmContext } from './condition.ts';
 import type { Member, ZoneFacts } from './facts.ts';
-import { type EventArrival, markPadsDirty, type Registry, type StateArrival } from './registry.ts';
+import {
+  type Arrival,
+  type EventArrival,
+  markPadsDirty,
+  type Registry,
+  type StateArrival,
+} from './registry.ts';
 
 /** Members that fail together are noticed within one keepalive or one state interval. */
 export const TOGETHER_MS = 35_000;
@@ -23,12 +29,8 @@ export interface Availability {
 }
 
 /** Returns whether that is a change. */
-export function setOnline(
-  registry: Registry,
-  member: Member,
-  { online, retained }: Availability,
-  atMs: number,
-): boolean {
+export function setOnline(arrival: Arrival, { online, retained }: Availability): boolean {
+  const { registry, member, atMs } = arrival;
   // A retained `online` may be that of a member that died together with its broker.
   if (online && (!retained || member.online === false)) {
     member.stopped = null;
@@ -68,10 +70,7 @@ export function noteEventArrival({ registry, member, event, atMs }: EventArrival
   if (event.event === 'stop') member.stopped = event.reason ?? 'no reason given';
 }
 
-export function takeAcknowledgment(
-  registry: Registry,
-  telemetry: Telemetry & { what: 'looked' },
-): void {
+export function takeAcknowledgment(registry: Registry, telemetry: Message<'looked'>): void {
   const member = registry.robots.get(telemetry.id) ?? registry.pads.get(telemetry.id);
   if (!member) return;
   member.lookedAtMs = telemetry.atMs;
@@ -104,12 +103,9 @@ export function noteSignOfLife(registry: Registry, member: Member, atMs: number)
  * That is no proof, because its clock may be wrong: a member that runs ends the doubt with its next
  * state.
  */
-export function checkRetainedAge(
-  member: Member,
-  { t, via }: Pick<MemberState, 't' | 'via'>,
-  context: AlarmContext,
-): void {
+export function checkRetainedAge(member: Member, state: MemberState, context: AlarmContext): void {
   const { registry, broker, nowMs, silentAfterMs } = context;
+  const { t, via } = state;
   member.recentAtMs = null;
   if (t === undefined) return;
   const ageMs = nowMs - t + (member.clock.view?.offsetMs ?? 0);

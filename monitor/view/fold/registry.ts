@@ -22,24 +22,23 @@ export interface RegistryOptions {
   readonly deleted?: readonly string[];
 }
 
-/** What the modules that own the facts need to apply a member's event. */
-export interface EventArrival<Sender extends Member = Member> {
+/** What the modules that own the facts need to apply a member's message. */
+export interface Arrival<Sender extends Member = Member> {
   readonly registry: Registry;
   readonly member: Sender;
-  readonly event: EventRecord;
   readonly atMs: number;
 }
 
-/** Likewise for a state. */
-export interface StateArrival<Sender extends Member = Member>
-  extends Omit<EventArrival<Sender>, 'event'> {
+export interface EventArrival<Sender extends Member = Member> extends Arrival<Sender> {
+  readonly event: EventRecord;
+}
+
+export interface StateArrival<Sender extends Member = Member> extends Arrival<Sender> {
   readonly state: MemberState;
   readonly retained: boolean;
 }
 
-export function isOfRobot<Arrival extends { readonly member: Member }>(
-  arrival: Arrival,
-): arrival is Arrival & { readonly member: RobotFacts } {
+export function isOfRobot<One extends Arrival>(arrival: One): arrival is One & Arrival<RobotFacts> {
   return arrival.member.kind === 'robots';
 }
 

@@ -72,7 +72,7 @@ export function stayByExit(arrival: EventArrival<RobotFacts>, pad: PadFacts): vo
 
 export function takeRelease(arrival: EventArrival, pad: PadFacts): void {
   const { registry, member: acceptor, event, atMs } = arrival;
-  if (pad.grants.get(acceptor.id) === event.robot) setGrant(registry, pad, acceptor.id, null);
+  if (pad.grants.get(acceptor.id) === event.robot) setGrant(arrival, pad, null);
   const fence = event.fence ?? null;
   if (acceptor.id === pad.id) pad.released = fence;
   const robot = typeof event.robot === 'string' ? registry.robots.get(event.robot) : undefined;

@@ -4,7 +4,7 @@
  */
 
 import type { Measurement } from '../telemetry.ts';
-import { isSameFence, type Member, type PadFacts, type RobotFacts } from './facts.ts';
+import { isSameFence, type PadFacts, type RobotFacts } from './facts.ts';
 import {
   isMaintenanceStep,
   isNewCard,
@@ -15,64 +15,25 @@ import {
 import { isLate, noteStateOrder } from './message-order.ts';
 import { type Availability, noteEventArrival, noteStateArrival, setOnline } from './presence.ts';
 import {
+  type Arrival,
   type EventArrival,
   isOfRobot,
   markPadsDirty,
-  type Registry,
   type StateArrival,
 } from './registry.ts';
-import {
-  type CounterIncrease,
-  endClaims,
-  noteNewBoot,
-  setLeader,
-  takeBodyReport,
-  takeBootOrStop,
-  takeCommon,
-  takeExitReason,
-  takeFrames,
-  takePad,
-  takeRobot,
-  takeSoftware,
-} from './reports.ts';
+import * as reports from './reports.ts';
 import { dropLengths, dropOutdatedLengths } from './stay-lengths.ts';
-import {
-  countEntry,
-  endStay,
-  forgetStayClock,
-  isElsewhere,
-  noteElsewhere,
-  placeByLastAlarm,
-  placeByRetainedState,
-  recordByState,
-  stayByExit,
-  stayByLease,
-  stayByState,
-  takeRelease,
-} from './stays.ts';
+import * as stays from './stays.ts';
 import { dropAlarms, takeAlarmEvent, takeAlarms } from './take-alarms.ts';
 import { applyPadReports, applyTokenReport, recomputeToken, setGrant } from './token.ts';
 import { noteAdmission, noteRequest, noteVisit } from './visits.ts';
-import {
-  beginRequest,
-  endRequest,
-  endRequestByPhase,
-  endRequestByState,
-  finishWait,
-  forgetRequestClock,
-  isAsking,
-  takeWaitReport,
-} from './waits.ts';
+import * as waits from './waits.ts';
 
-export function takeAvailability(
-  registry: Registry,
-  member: Member,
-  availability: Availability,
-  atMs: number,
-): void {
-  if (!setOnline(registry, member, availability, atMs) || availability.online) return;
-  endClaims(member);
-  if (member.kind === 'robots') placeByLastAlarm(registry, member);
+export function takeAvailability(arrival: Arrival, availability: Availability): void {
+  const { registry, member, atMs } = arrival;
+  if (!setOnline(arrival, availability) || availability.online) return;
+  reports.endClaims(member);
+  if (member.kind === 'robots') stays.placeByLastAlarm(registry, member);
   // Members behind a gateway also go offline when only the gateway fails.
   if (member.kind === 'robots' && !availability.retained && member.via === null)
     registry.stayRecords.noteOffline(member, atMs);
@@ -83,12 +44,12 @@ export function takeAvailability(
 }
 
 /** Returns the increase in the member's frame counters since its previous state. */
-export function takeState(arrival: StateArrival): CounterIncrease | null {
+export function takeState(arrival: StateArrival): reports.CounterIncrease | null {
   const { registry, member, state, retained, atMs } = arrival;
   noteStateArrival(arrival);
   registry.touch(member);
   const order = noteStateOrder(arrival);
-  if (order === 'repeated') return takeFrames(arrival);
+  if (order === 'repeated') return reports.takeFrames(arrival);
   if (state.zone !== undefined) registry.moveTo(member, state.zone);
   const hasRestarted = state.boot !== undefined && state.boot !== member.boot;
   if (member.kind === 'robots' && (hasRestarted || order === 'restarted')) forgetClock(member);
@@ -99,12 +60,12 @@ export function takeState(arrival: StateArrival): CounterIncrease | null {
   if (state.roster?.join?.epoch !== member.roster?.join?.epoch)
     dropAlarms(member, ({ code }) => code === 'two-leaders');
   const before = member.pads;
-  takeCommon(arrival);
+  reports.takeCommon(arrival);
   takeAlarms(member, state, atMs);
-  takeSoftware(arrival);
-  const growth = takeFrames(arrival);
-  if (member.kind === 'pads') takePad(member, state, retained ? null : atMs);
-  if (isOfRobot(arrival)) takeRobot(arrival);
+  reports.takeSoftware(arrival);
+  const growth = reports.takeFrames(arrival);
+  if (member.kind === 'pads') reports.takePad(member, state, retained ? null : atMs);
+  if (isOfRobot(arrival)) reports.takeRobot(arrival);
   applyPadReports(arrival, before);
   if (isOfRobot(arrival)) takePlace(arrival);
   markPadsDirty(registry, member);
@@ -113,21 +74,21 @@ export function takeState(arrival: StateArrival): CounterIncrease | null {
 
 function takePlace(arrival: StateArrival<RobotFacts>): void {
   const { registry, member: robot, retained, atMs } = arrival;
-  if (retained) placeByRetainedState(registry, robot);
+  if (retained) stays.placeByRetainedState(registry, robot);
   else {
     registry.stayRecords.noteAlive(robot, robot.boot, atMs);
-    stayByState(arrival);
+    stays.stayByState(arrival);
     noteVisit(registry, robot, atMs);
-    endRequestByState(arrival);
+    waits.endRequestByState(arrival);
   }
-  recordByState(registry, robot, atMs);
+  stays.recordByState(registry, robot, atMs);
 }
 
 /** The robot or its gateway restarted without a `boot` event. A reboot resets the monotonic clock. */
 function forgetClock(robot: RobotFacts): void {
-  noteNewBoot(robot);
-  forgetStayClock(robot);
-  forgetRequestClock(robot);
+  reports.noteNewBoot(robot);
+  stays.forgetStayClock(robot);
+  waits.forgetRequestClock(robot);
 }
 
 /** Returns the wait or the stay that the event has ended. */
@@ -139,7 +100,7 @@ export function takeEvent(arrival: EventArrival): Measurement | null {
   if (member.kind === 'robots') registry.stayRecords.takeEvent(member, pad, event, atMs);
   if (isLate(member, event) && !stillApplies(arrival, pad)) {
     if (member.kind === 'robots' && pad && event.event === 'enter' && !event.resumed)
-      countEntry(member, pad);
+      stays.countEntry(member, pad);
     return null;
   }
   switch (event.event) {
@@ -157,14 +118,14 @@ export function takeEvent(arrival: EventArrival): Measurement | null {
     }
     case 'leader':
       if (typeof event.leader === 'string' && typeof event.epoch === 'number')
-        setLeader(registry, member, event.leader, event.epoch, atMs);
+        reports.setLeader(registry, member, event.leader, event.epoch, atMs);
       break;
     case 'admit':
     case 'readmit':
-      if (pad && typeof event.robot === 'string') setGrant(registry, pad, member.id, event.robot);
+      if (pad && typeof event.robot === 'string') setGrant(arrival, pad, event.robot);
       break;
     case 'release':
-      if (pad) takeRelease(arrival, pad);
+      if (pad) stays.takeRelease(arrival, pad);
       break;
     case 'token':
     case 'mint':
@@ -180,7 +141,7 @@ export function takeEvent(arrival: EventArrival): Measurement | null {
 function stillApplies({ member, event }: EventArrival, pad: PadFacts | null): boolean {
   if (event.event === 'alarm' || event.event === 'stop') return true;
   if (member.kind === 'pads' || pad === null) return false;
-  if (event.event === 'request') return isAsking(member) && member.ask === null;
+  if (event.event === 'request') return waits.isAsking(member) && member.ask === null;
   const { stay } = member;
   const isThisStay = stay?.pad === pad.id && isSameFence(stay.fence, event.fence ?? null);
   if (event.event === 'exit') return isThisStay || stay === null;
@@ -199,14 +160,14 @@ function takeRobotEvent(
     case 'request':
       if (!pad) break;
       noteRequest(robot, pad);
-      beginRequest(arrival, pad);
+      waits.beginRequest(arrival, pad);
       break;
     case 'enter':
     case 'renew':
       if (pad) return takeStay(arrival, pad);
       break;
     case 'exit':
-      takeExitReason(robot, event);
+      reports.takeExitReason(robot, event);
       if (pad && !robot.isRestarting) return takeExit(arrival, pad);
       break;
   }
@@ -215,19 +176,19 @@ function takeRobotEvent(
 
 function takeExit(arrival: EventArrival<RobotFacts>, pad: PadFacts): Measurement {
   const { registry, member: robot, event, atMs } = arrival;
-  stayByExit(arrival, pad);
+  stays.stayByExit(arrival, pad);
   const lengthMs = registry.stayRecords.lengthAt(robot, pad, event, atMs);
   return { of: 'stay', robot: robot.id, pad: pad.id, isCorridor: pad.corridor, lengthMs };
 }
 
 function restart(arrival: EventArrival): void {
   const { registry, member, atMs } = arrival;
-  takeBootOrStop(arrival);
+  reports.takeBootOrStop(arrival);
   dropAlarms(member, ({ from }) => from === 'event');
   if (member.kind === 'pads') return;
-  takeWaitReport(member, null, atMs);
-  endRequest(registry, member);
-  endStay(registry, member, null);
+  waits.takeWaitReport(member, null, atMs);
+  waits.endRequest(registry, member);
+  stays.endStay(registry, member, null);
   dropLengths(registry, member);
   markPadsDirty(registry, member);
 }
@@ -235,34 +196,35 @@ function restart(arrival: EventArrival): void {
 function takeBody(arrival: EventArrival<RobotFacts>): void {
   const { registry, member: robot, event, atMs } = arrival;
   if (typeof event.phase !== 'string') return;
-  takeBodyReport(arrival, event.phase);
-  if (event.mono >= (robot.ask?.mono ?? 0)) endRequestByPhase(registry, robot, event.mono);
+  reports.takeBodyReport(arrival, event.phase);
+  if (event.mono >= (robot.ask?.mono ?? 0)) waits.endRequestByPhase(registry, robot, event.mono);
   // The `exit` was lost.
-  if (isElsewhere(robot) && event.mono > (robot.stay?.mono ?? event.mono))
-    endStay(registry, robot, atMs);
-  if (!robot.stay && isElsewhere(robot)) noteElsewhere(registry, robot);
+  if (stays.isElsewhere(robot) && event.mono > (robot.stay?.mono ?? event.mono))
+    stays.endStay(registry, robot, atMs);
+  if (!robot.stay && stays.isElsewhere(robot)) stays.noteElsewhere(registry, robot);
   registry.touch(robot);
   markPadsDirty(registry, robot);
 }
 
 function takeStay(arrival: EventArrival<RobotFacts>, pad: PadFacts): Measurement | null {
   const { registry, member: robot, event, atMs } = arrival;
-  if (!stayByLease(arrival, pad)) return null;
+  if (!stays.stayByLease(arrival, pad)) return null;
   const { fence } = event;
-  const lengthMs = finishWait(arrival, pad);
+  const lengthMs = waits.finishWait(arrival, pad);
   registry.stayRecords.noteWait(robot, pad, lengthMs);
   noteAdmission(robot, atMs);
   const report = fence && { fence, holder: robot.id, queue: pad.token?.queue ?? [] };
-  if (report) applyTokenReport(registry, pad, robot, report, atMs);
+  if (report) applyTokenReport(arrival, pad, report);
   return { of: 'wait', robot: robot.id, pad: pad.id, isCorridor: pad.corridor, lengthMs };
 }
 
-function takeToken({ registry, member, event, atMs }: EventArrival, pad: PadFacts): void {
+function takeToken(arrival: EventArrival, pad: PadFacts): void {
+  const { member, event } = arrival;
   const fence = event.fence ?? null;
   if (!fence) return;
   // A controller never holds the token that it issues.
   const minter = member.kind === 'robots' ? member.id : null;
   const holder = event.event === 'mint' ? minter : (event.to ?? null);
   const queue = event.queue ?? pad.token?.queue ?? [];
-  applyTokenReport(registry, pad, member, { fence, holder, queue }, atMs);
+  applyTokenReport(arrival, pad, { fence, holder, queue });
 }

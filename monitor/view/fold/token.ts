@@ -9,7 +9,7 @@
 import { hasController } from '../guards.ts';
 import type { PadReport, ReportedService } from '../telemetry.ts';
 import { compareFences, type FencePair, type Member, type PadFacts } from './facts.ts';
-import type { Registry, StateArrival } from './registry.ts';
+import type { Arrival, Registry, StateArrival } from './registry.ts';
 
 /** Applies the pads in a member's new state. `before` holds those of its previous state. */
 export function applyPadReports(arrival: StateArrival, before: readonly PadReport[]): void {
@@ -21,7 +21,7 @@ export function applyPadReports(arrival: StateArrival, before: readonly PadRepor
     applyLeaseReport(arrival, pad, heard);
     if (pad.token?.reporter === member.id && isLower(heard.fence, pad.token.fence))
       recomputeToken(registry, pad, atMs);
-    else applyTokenReport(registry, pad, member, heard, atMs);
+    else applyTokenReport(arrival, pad, heard);
   }
   for (const { pad: id } of before) {
     const pad = registry.pads.get(id);
@@ -35,11 +35,8 @@ function isLower(fence: FencePair | undefined, than: FencePair): boolean {
   return fence !== undefined && compareFences(fence, than) < 0;
 }
 
-function applyLeaseReport(
-  { registry, member }: StateArrival,
-  pad: PadFacts,
-  heard: PadReport,
-): void {
+function applyLeaseReport(arrival: Arrival, pad: PadFacts, heard: PadReport): void {
+  const { registry, member } = arrival;
   if (heard.lease === undefined || !isGuard(member, pad)) return;
   const { service = 'open' } = heard;
   if (pad.service !== service && (member === pad || !isOutvoted(registry, pad, service))) {
@@ -50,7 +47,7 @@ function applyLeaseReport(
     pad.guard = 'robots';
     registry.touch(pad);
   }
-  setGrant(registry, pad, member.id, heard.lease);
+  setGrant(arrival, pad, heard.lease);
 }
 
 /** Only a pad's guards speak for it: its controller, or else the robots of its zone. */
@@ -70,25 +67,17 @@ function isOutvoted(registry: Registry, pad: PadFacts, service: ReportedService)
   return lead > 0 || (lead === 0 && service === 'open');
 }
 
-export function setGrant(
-  registry: Registry,
-  pad: PadFacts,
-  acceptor: string,
-  robot: string | null,
-): void {
-  if (pad.grants.get(acceptor) === robot) return;
-  pad.grants.set(acceptor, robot);
+export function setGrant({ registry, member }: Arrival, pad: PadFacts, robot: string | null): void {
+  if (pad.grants.get(member.id) === robot) return;
+  pad.grants.set(member.id, robot);
   registry.dirtyPads.add(pad);
 }
 
+type TokenNews = Pick<PadReport, 'fence' | 'holder' | 'queue'>;
+
 /** Applies one member's report of the token. */
-export function applyTokenReport(
-  registry: Registry,
-  pad: PadFacts,
-  member: Member,
-  heard: Pick<PadReport, 'fence' | 'holder' | 'queue'>,
-  atMs: number,
-): void {
+export function applyTokenReport(arrival: Arrival, pad: PadFacts, heard: TokenNews): void {
+  const { registry, member, atMs } = arrival;
   const { fence, holder = null, queue = [] } = heard;
   if (!fence) return;
   const known = pad.token;
@@ -124,7 +113,7 @@ export function recomputeToken(registry: Registry, pad: PadFacts, atMs: number):
   registry.dirtyPads.add(pad);
   for (const member of live.length > 0 ? live : all) {
     const heard = member.pads.find((one) => one.pad === pad.id);
-    if (heard) applyTokenReport(registry, pad, member, heard, atMs);
+    if (heard) applyTokenReport({ registry, member, atMs }, pad, heard);
   }
 }
 

@@ -1,7 +1,6 @@
 /** Tracks each robot's request for a pad, how long it waits, and why. */
 
 import type { WaitReport } from '../../../src/runtime/reason-text.ts';
-import type { EventRecord } from '../../../src/runtime/trace.ts';
 import { isAtPadPhase, isOffPadPhase } from '../members.ts';
 import type { ReportedPhase } from '../telemetry.ts';
 import type { WaitingView } from '../view.ts';
@@ -46,13 +45,10 @@ function isSameWait(robot: RobotFacts, boot: number, mono: number): boolean {
 }
 
 /** States make up for lost events, except while the robot or the monitor is disconnected. */
-export function checkWaitForGap(
-  robot: RobotFacts,
-  { seq, boot }: EventRecord,
-  atMs: number,
-  brokerSinceMs: number,
-): void {
-  const { waitTimer: timer, onlineSinceMs } = robot;
+export function checkWaitForGap(arrival: EventArrival<RobotFacts>, brokerSinceMs: number): void {
+  const { member, event, atMs } = arrival;
+  const { seq, boot } = event;
+  const { waitTimer: timer, onlineSinceMs } = member;
   if (!timer) return;
   const hasReconnected = Math.max(onlineSinceMs ?? 0, brokerSinceMs) > timer.heard.atMs;
   timer.hasGap ||= boot !== timer.boot || (hasReconnected && seq > timer.heard.seq + 1);

@@ -1,7 +1,7 @@
 /** The page with the history of a simulated hour, of which the monitor missed ten minutes. */
 import { basename, join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { HISTORY_ROUTES } from '../../../../monitor/web/history-routes.ts';
+import { HISTORY_ROUTES } from '../../../../monitor/web/routes.ts';
 import { parseScenario } from '../../../../sim/file/read.ts';
 import { RecordedRun } from '../../../monitor/truth/recorded-run.ts';
 import { axeFindings, chromiumForFile, openPage, picture } from '../../../support/browser.ts';
