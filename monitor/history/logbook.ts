@@ -17,12 +17,13 @@ import { PROGRAM_CODES } from '../../src/runtime/software.ts';
 import { gapText, isPartial, missedMs, parkedByText } from '../view/format.ts';
 import type { LogbookAnswer, LogbookEntry } from '../view/logbook.ts';
 import { memberOf, namesOf } from '../view/members.ts';
-import type { Severity, SwarmView } from '../view/view.ts';
-import type { HistoryCommand, HistoryGap, Uncertainty } from '../view/wire.ts';
+import type { SwarmView } from '../view/view.ts';
+import type { HistoryAlarm, HistoryCommand, HistoryGap, Uncertainty } from '../view/wire.ts';
 import { MAINTENANCE_TEXTS, type MaintenanceCode } from './maintenance.ts';
 import type { Span, Statements } from './rows.ts';
 import { type SpanRow as Row, uncertaintyOf } from './spans.ts';
 import { DISABLED, type SpellKind } from './spells.ts';
+import type { StayRow } from './stays.ts';
 
 interface LogbookQuery extends Span {
   readonly statements: Statements;
@@ -34,17 +35,6 @@ interface LogbookQuery extends Span {
   /** The row ids of the charges and spells in progress. */
   readonly ongoingStays: readonly number[];
   readonly ongoingSpells: readonly number[];
-}
-
-interface StayRow extends Row {
-  readonly seen_ms: number | null;
-  readonly robot: string;
-  readonly pad: string;
-  readonly reason: string | null;
-  readonly standby: number | null;
-  readonly battery_before: number | null;
-  readonly battery_after: number | null;
-  readonly notes: string | null;
 }
 
 interface SpellRow extends Row {
@@ -60,13 +50,10 @@ interface CommandRow extends Row, Omit<HistoryCommand, 'by' | 'atMs'> {
   readonly asked_by: string;
 }
 
-interface AlarmRow extends Row {
+interface AlarmRow
+  extends Row,
+    Pick<HistoryAlarm, 'severity' | 'code' | 'member' | 'pad' | 'text'> {
   readonly alarm: string;
-  readonly severity: Severity;
-  readonly code: string | null;
-  readonly member: string | null;
-  readonly pad: string | null;
-  readonly text: string;
 }
 
 const DEFAULT_LIMIT = 300;

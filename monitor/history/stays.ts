@@ -6,7 +6,7 @@
 import type { StayRecord } from '../view/records.ts';
 import { RowWriter } from './clock.ts';
 import type { Statements } from './rows.ts';
-import { MISSED } from './spans.ts';
+import { MISSED, type SpanRow } from './spans.ts';
 
 /** The row of a robot's latest stay in one place. */
 interface Written {
@@ -17,17 +17,19 @@ interface Written {
   sinceMs: number;
   isStartMissed: boolean;
   /** What an earlier run has written about the same stay. */
-  readonly earlier: EarlierRow | null;
+  readonly earlier: StayRow | null;
   reason: string | null;
   isOngoing: boolean;
   /** An operator has released the pad, so the end of the lease is no sign of the robot. */
   isRevoked: boolean;
 }
 
-interface EarlierRow {
-  readonly id: number;
-  readonly at_ms: number;
-  readonly missed: number | null;
+export interface StayRow extends SpanRow {
+  readonly seen_ms: number | null;
+  readonly robot: string;
+  readonly pad: string;
+  readonly reason: string | null;
+  readonly standby: number | null;
   readonly battery_before: number | null;
   readonly battery_after: number | null;
   readonly notes: string | null;
@@ -113,12 +115,10 @@ export class StayRecorder extends RowWriter {
     const table = stay.isCorridor ? 'passages' : 'stays';
     const [epoch = null, counter = null] = stay.fence ?? [];
     const mayContinue = !known && !stay.isEntrySeen && table === 'stays';
-    const identity = [robot, pad, epoch, counter];
-    const earlier = mayContinue
-      ? (statements.of(UNFINISHED).get(...identity, sinceMs - RESUME_WITHIN_MS) as unknown as
-          | EarlierRow
-          | undefined)
+    const found = mayContinue
+      ? statements.of(UNFINISHED).get(robot, pad, epoch, counter, sinceMs - RESUME_WITHIN_MS)
       : undefined;
+    const earlier = found as StayRow | undefined;
     const row: Written = {
       ...{ serial, table, earlier: earlier ?? null },
       sinceMs: this.clock.runningAt(earlier?.at_ms ?? sinceMs),

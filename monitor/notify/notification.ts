@@ -52,7 +52,7 @@ const MAX_MESSAGE_BYTES = 1600;
 const MAX_TITLE_BYTES = 200;
 const MAX_TEXT_BYTES = 500;
 const MAX_LISTED = 5;
-/** A shortened message keeps a link of this length (formats.ts). */
+/** A shortened message keeps a link of this length (webhook.ts). */
 const MAX_URL_LENGTH = 300;
 
 export function createNotification(facts: NotificationFacts): Notification {

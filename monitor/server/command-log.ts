@@ -121,15 +121,9 @@ export class CommandLog {
     const parsed = reply ? null : this.options.parseCommand(verb, payload);
     const transaction = LINE.read((parsed ?? fields).transaction) ?? '';
     const key = `${kind}/${id}/${verb}/${commandName(transaction)}`;
-    if (!reply)
-      this.takeRequest(
-        key,
-        { verb, member: id },
-        fields,
-        kind === 'pads',
-        LINE.read(parsed?.error),
-      );
-    else this.takeReply(key, { verb, member: id }, fields);
+    const recipient = { verb, member: id };
+    if (reply) this.takeReply(key, recipient, fields);
+    else this.takeRequest(key, recipient, fields, kind === 'pads', LINE.read(parsed?.error));
     return !reply;
   }
 

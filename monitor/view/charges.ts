@@ -1,4 +1,5 @@
 /** The answer to GET /api/history/charges?from=MS&to=MS[&pad=ID][&robot=ID]. */
+import type { RangeAnswer } from './wire.ts';
 
 /**
  * `completed`: the robot left as planned, or was already charged and on standby. `interrupted`: it
@@ -28,13 +29,9 @@ export interface HistoryCharge {
 export type ChargeCounts = Readonly<Record<ChargeOutcome, number>>;
 
 /** The charges that began in the range. */
-export interface ChargesAnswer {
-  readonly schemaVersion: 1;
-  readonly fromMs: number;
-  readonly toMs: number;
+export interface ChargesAnswer extends RangeAnswer {
   /** By pad. Counts cover the whole range even if the list is truncated. */
   readonly pads: Readonly<Record<string, ChargeCounts>>;
   /** Newest first. */
   readonly charges: readonly HistoryCharge[];
-  readonly truncated: boolean;
 }

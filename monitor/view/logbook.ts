@@ -1,6 +1,7 @@
 /** The answer to GET /api/history/logbook?member=ID&from=MS&to=MS, and to `roost logs`. */
+
 import type { Severity } from './view.ts';
-import type { Uncertainty } from './wire.ts';
+import type { RangeAnswer, Uncertainty } from './wire.ts';
 
 export interface LogbookEntry extends Uncertainty {
   /** Stays the same when an ongoing entry ends. */
@@ -26,12 +27,8 @@ export interface LogbookEntry extends Uncertainty {
   readonly text: string;
 }
 
-export interface LogbookAnswer {
-  readonly schemaVersion: 1;
+export interface LogbookAnswer extends RangeAnswer {
   readonly member: string;
-  readonly fromMs: number;
-  readonly toMs: number;
   /** The entries that overlap the range: ongoing ones first, then the newest first. */
   readonly entries: readonly LogbookEntry[];
-  readonly truncated: boolean;
 }

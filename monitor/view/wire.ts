@@ -109,19 +109,22 @@ export interface HistoryMark {
   readonly text: string;
 }
 
-/** GET /api/history/timeline?from=MS&to=MS[&zone=Z] */
-export interface TimelineAnswer {
+export interface RangeAnswer {
   readonly schemaVersion: 1;
   readonly fromMs: number;
   readonly toMs: number;
+  /** The result is incomplete. Request a shorter range. */
+  readonly truncated: boolean;
+}
+
+/** GET /api/history/timeline?from=MS&to=MS[&zone=Z] */
+export interface TimelineAnswer extends RangeAnswer {
   readonly stays: readonly HistoryStay[];
   readonly marks: readonly HistoryMark[];
   /** Alarms that overlap the range. */
   readonly alarms: readonly HistoryAlarm[];
   /** Present if the range has any. */
   readonly gaps?: readonly HistoryGap[];
-  /** The result is incomplete. Request a shorter range. */
-  readonly truncated: boolean;
 }
 
 export type Activity =
@@ -149,13 +152,9 @@ export interface HistoryAlarm extends Omit<AlarmView, 'code'>, Uncertainty {
 }
 
 /** GET /api/history/around?at=MS&window=MS[&zone=Z]: all events and frames of that time. */
-export interface AroundAnswer {
-  readonly schemaVersion: 1;
-  readonly fromMs: number;
-  readonly toMs: number;
+export interface AroundAnswer extends RangeAnswer {
   readonly events: readonly HistoryEvent[];
   readonly frames: readonly HistoryFrame[];
-  readonly truncated: boolean;
 }
 
 /**

@@ -6,10 +6,7 @@
 import type { Lane } from './model.ts';
 import type { ModelIndex } from './model-index.ts';
 
-export interface Strip {
-  readonly id: string;
-  readonly title: string;
-  readonly help: string;
+export interface Strip extends Pick<Lane, 'id' | 'title' | 'help'> {
   readonly sort: 'bars' | 'marks' | 'batteries' | 'members';
   readonly lane: Lane | null;
   readonly topPx: number;

@@ -141,14 +141,11 @@ export function Transcript({ data, shown, line, onChoice, onChoose }: Props) {
   );
 }
 
-interface RowProps {
-  readonly data: ModelIndex;
-  readonly line: number;
+interface RowProps extends Pick<Props, 'data' | 'line' | 'onChoose'> {
   readonly row: number;
   readonly rows: number;
   readonly isChosen: boolean;
   readonly relation: Relation | null;
-  onChoose(line: number): void;
 }
 
 function Row({ data, line, row, rows, isChosen, relation, onChoose }: RowProps) {
@@ -196,13 +193,10 @@ function OutcomeCounts({ data, frame }: { readonly data: ModelIndex; readonly fr
 /** How many of the nearest concurrent lines are listed. */
 const NAMED = 4;
 
-interface DetailsProps {
-  readonly data: ModelIndex;
+interface DetailsProps extends Pick<Props, 'data' | 'line' | 'onChoose'> {
   readonly causes: Causality;
-  readonly line: number;
   /** The lines that pass the filters. */
   readonly lines: readonly number[];
-  onChoose(line: number): void;
 }
 
 /** The details panel for the selected line: its causal relations and its frame's deliveries. */

@@ -19,8 +19,8 @@ import { MARKERS } from './markers.ts';
 import type { Model } from './model.ts';
 import type { ModelIndex } from './model-index.ts';
 import { lengthOf, middleOf, panSpan, type Span } from './span.ts';
-import type { Surface } from './surface.ts';
-import { type Theme, tint, useTheme } from './theme.ts';
+import type { DrawContext, Surface } from './surface.ts';
+import { tint, useTheme } from './theme.ts';
 import { spanText } from './times.ts';
 import { Transcript } from './transcript.tsx';
 import { useSize } from './use-size.ts';
@@ -48,6 +48,7 @@ export function Viewer({ data, whole, look, onLook }: Props) {
     (surface: Surface) => drawAxis(surface, theme, data, view),
     [theme, data, view],
   );
+  const drawn = { data, theme, view, widthPx, onShow: show };
   const button = (name: Action, text: string, label: string, key: string) => (
     <button
       type="button"
@@ -82,30 +83,13 @@ export function Viewer({ data, whole, look, onLook }: Props) {
           <div class="v-wide">
             <span class="v-gutter" />
             <div class="v-stretch" ref={stretch}>
-              <Overview
-                data={data}
-                theme={theme}
-                whole={whole}
-                view={view}
-                widthPx={widthPx}
-                onShow={show}
-              />
+              <Overview {...drawn} whole={whole} />
               <Canvas view={view} widthPx={widthPx} heightPx={AXIS_PX} draw={axis} />
             </div>
           </div>
         </div>
         <Filters data={data} shown={shown} onChoice={setChoice} />
-        <Diagram
-          data={data}
-          shown={shown}
-          theme={theme}
-          view={view}
-          line={line}
-          widthPx={widthPx}
-          onAct={dispatch}
-          onShow={show}
-          onChoose={choose}
-        />
+        <Diagram {...drawn} shown={shown} line={line} onAct={dispatch} onChoose={choose} />
         <Legend known={known} sorts={sorts} />
       </section>
       <Transcript data={data} shown={shown} line={line} onChoice={setChoice} onChoose={choose} />
@@ -169,11 +153,8 @@ function Line({ look, colour, name }: Partial<Record<'look' | 'colour' | 'name',
   );
 }
 
-interface OverviewProps {
-  readonly data: ModelIndex;
-  readonly theme: Theme;
+interface OverviewProps extends Pick<DrawContext, 'data' | 'theme' | 'view'> {
   readonly whole: Span;
-  readonly view: Span;
   readonly widthPx: number;
   onShow(view: Span): void;
 }

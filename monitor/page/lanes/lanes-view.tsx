@@ -61,6 +61,11 @@ export function LanesView({ query = '' }: ViewProps) {
     navigate(hashOf({ span: next, lastMs, close: null, chosen: null }, 'timeline'));
   };
   const lengthMs = position.span ? lengthOf(span) : lastMs;
+  const step = (name: string, toMs: number, isDisabled: boolean) => (
+    <button type="button" disabled={isDisabled} onClick={() => show(toMs, lengthMs)}>
+      {name}
+    </button>
+  );
   return (
     <section class="tl" aria-labelledby="lanes-title">
       <h1 id="lanes-title" class="visually-hidden">
@@ -75,23 +80,9 @@ export function LanesView({ query = '' }: ViewProps) {
           />
         </span>
         <span class="tl-group">
-          <button
-            type="button"
-            disabled={span.fromMs <= (sinceMs ?? 0)}
-            onClick={() => show(span.fromMs, lengthMs)}
-          >
-            Earlier
-          </button>
-          <button
-            type="button"
-            disabled={!position.span}
-            onClick={() => show(span.toMs + lengthMs, lengthMs)}
-          >
-            Later
-          </button>
-          <button type="button" disabled={!position.span} onClick={() => show(nowMs, lengthMs)}>
-            Now
-          </button>
+          {step('Earlier', span.fromMs, span.fromMs <= (sinceMs ?? 0))}
+          {step('Later', span.toMs + lengthMs, !position.span)}
+          {step('Now', nowMs, !position.span)}
         </span>
       </div>
       <FilterBar filter={filter} onChange={setFilter} />
@@ -256,10 +247,8 @@ function Lane({ id, span, nowMs, markedMs, activities, levels }: LaneProps) {
 /** The lane in words, which need no colors: `Working 5 h 10 min · Waiting 12 min`. */
 function totalsText(bars: readonly Bar[], unseenMs: number): string {
   const totals = Object.entries(ACTIVITY_LABELS).flatMap(([activity, label]) => {
-    const totalMs = bars.reduce(
-      (sum, bar) => sum + (bar.activity === activity ? lengthOf(bar) : 0),
-      0,
-    );
+    const ofActivity = bars.filter((bar) => bar.activity === activity);
+    const totalMs = ofActivity.reduce((sum, bar) => sum + lengthOf(bar), 0);
     return totalMs < 1000 || activity === 'driving'
       ? []
       : `${label} ${formatWholeSeconds(totalMs)}`;

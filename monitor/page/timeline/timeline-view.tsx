@@ -14,11 +14,12 @@ import { ModelIndex } from '../../viewer/model-index.ts';
 import { lengthOf, middleOf, type Span } from '../../viewer/span.ts';
 import { localOffsetMs } from '../../viewer/times.ts';
 import { Viewer } from '../../viewer/viewer.tsx';
+import { RangeButtons } from '../range-buttons.tsx';
 import { routeOf } from '../route.ts';
 import { store, useView } from '../store.ts';
 import { hashOf, parsePosition, positionFor, type TimelinePosition } from './address.ts';
 import { HistoryBegins, Pending } from './history-notices.tsx';
-import { type LaneFilter, selectLanes } from './lane-selection.ts';
+import { type LaneFilter, type LaneSelection, selectLanes } from './lane-selection.ts';
 import { withAlarms, withEvents } from './live.ts';
 import { modelOf } from './model.ts';
 import { endingAt, PRESETS, rounded, withinHistory } from './span.ts';
@@ -26,7 +27,6 @@ import '../../viewer/colours.css';
 import '../../viewer/viewer.css';
 import '../../viewer/transcript.css';
 import './timeline.css';
-import { TimelineTools } from './timeline-tools.tsx';
 import { type HistoryQuery, useHistoryQuery } from './use-history-query.ts';
 
 /** Frames are fetched only for ranges up to this length. */
@@ -209,4 +209,126 @@ function useLiveEvents(): { readonly current: readonly HistoryEvent[] } {
     [],
   );
   return events;
+}
+
+interface ToolsProps {
+  /** The visible range. */
+  readonly view: Span;
+  /** The length of the range that follows the present; null while paused. */
+  readonly followedMs: number | null;
+  readonly selection: LaneSelection | null;
+  readonly choice: LaneFilter;
+  /** The URL of the current view. */
+  link(): string;
+  /** Null pauses. */
+  onFollow(lengthMs: number | null): void;
+  onChoice(choice: LaneFilter): void;
+}
+
+/** The toolbar: range presets, live follow, zone, page of pads, link and trace export. */
+function TimelineTools(props: ToolsProps) {
+  const { view, followedMs, selection, choice, onFollow, onChoice } = props;
+  const { allZones = [], pages = 1, page = 0, allPads = 0 } = selection ?? {};
+  const { fromMs, toMs } = rounded(view);
+  const turn = (next: number) => onChoice({ ...choice, page: next });
+  return (
+    <div class="tl-tools" role="toolbar" aria-label="Timeline">
+      <span class="tl-group">
+        <RangeButtons
+          ranges={PRESETS}
+          chosenMs={followedMs}
+          onChoose={({ lengthMs }) => onFollow(lengthMs)}
+        />
+        <button
+          type="button"
+          aria-pressed={followedMs !== null}
+          onClick={() => onFollow(followedMs === null ? PRESETS[0]!.lengthMs : null)}
+        >
+          Follow live
+        </button>
+      </span>
+      {allZones.length > 1 && (
+        <label class="tl-group">
+          Zone{' '}
+          <select
+            value={choice.zone ?? ''}
+            onChange={({ currentTarget: { value } }) =>
+              onChoice({ zone: value === '' ? null : value, page: 0 })
+            }
+          >
+            <option value="">all</option>
+            {allZones.map((zone) => (
+              <option key={zone} value={zone}>
+                {zone}
+              </option>
+            ))}
+          </select>
+        </label>
+      )}
+      {pages > 1 && (
+        <span class="tl-group">
+          <button type="button" disabled={page === 0} onClick={() => turn(page - 1)}>
+            Previous pads
+          </button>
+          <span>
+            page {page + 1} of {pages}, {allPads} pads
+          </span>
+          <button type="button" disabled={page >= pages - 1} onClick={() => turn(page + 1)}>
+            Next pads
+          </button>
+        </span>
+      )}
+      <span class="tl-group tl-take">
+        <CopyLink link={props.link} />
+        <a
+          class="tl-export"
+          href={`api/history/trace?from=${fromMs}&to=${toMs}`}
+          download={`${store.view.peek()?.swarm ?? 'swarm'}-${fromMs}.ndjson`}
+          title="Download the events in this range. Open the file with roost view."
+        >
+          Export as trace
+        </a>
+      </span>
+    </div>
+  );
+}
+
+/** The clipboard API needs https or localhost. Elsewhere the link is shown and selected. */
+function CopyLink({ link }: { link(): string }) {
+  const [copied, setCopied] = useState(false);
+  const [shown, setShown] = useState<string | null>(null);
+  const input = useRef<HTMLInputElement>(null);
+  useEffect(() => {
+    if (shown === null) return;
+    input.current?.focus();
+    input.current?.select();
+  }, [shown]);
+  const copy = async () => {
+    const text = link();
+    try {
+      await navigator.clipboard.writeText(text);
+      setCopied(true);
+      window.setTimeout(() => setCopied(false), 2000);
+    } catch {
+      setShown(text);
+    }
+  };
+  return (
+    <>
+      <button type="button" onClick={() => void copy()}>
+        Copy link
+      </button>
+      <span role="status">{copied ? 'Copied' : ''}</span>
+      {shown !== null && (
+        <input
+          ref={input}
+          class="tl-link"
+          readOnly
+          value={shown}
+          aria-label="Link to this view"
+          onBlur={() => setShown(null)}
+        />
+      )}
+    </>
+  );
 }

@@ -3,13 +3,12 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import * as z from 'zod';
-import { FORMATS } from '../../../monitor/notify/formats.ts';
 import {
   createNotification,
   type Notification,
   withDelay,
 } from '../../../monitor/notify/notification.ts';
-import { webhookTarget } from '../../../monitor/notify/webhook.ts';
+import { FORMATS, webhookTarget } from '../../../monitor/notify/webhook.ts';
 import type { Severity } from '../../../monitor/view/view.ts';
 import { SEED } from '../../support/seed.ts';
 import { startWebhook } from '../../support/webhook-server.ts';

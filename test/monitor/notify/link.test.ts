@@ -2,13 +2,12 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { addressesIn, pageUrl } from '../../../monitor/host/page-url.ts';
-import { FORMATS } from '../../../monitor/notify/formats.ts';
 import {
   createNotification,
   type Notification,
   withDelay,
 } from '../../../monitor/notify/notification.ts';
-import { webhookTarget } from '../../../monitor/notify/webhook.ts';
+import { FORMATS, webhookTarget } from '../../../monitor/notify/webhook.ts';
 import { SEED } from '../../support/seed.ts';
 import { startWebhook } from '../../support/webhook-server.ts';
 import { alarm } from './stage.ts';
