@@ -336,21 +336,22 @@ export class History {
  */
 function markOf({ event, from, atMs, pad, what }: HistoryEvent): HistoryMark | null {
   const epoch = Number.isSafeInteger(what.epoch) ? (what.epoch as number) : null;
-  const base = { atMs, from, pad, epoch };
+  const mark = (kind: HistoryMark['what'], text: string): HistoryMark => ({
+    atMs,
+    what: kind,
+    from,
+    pad,
+    epoch,
+    text,
+  });
   switch (event) {
     case 'election':
-      return { ...base, what: 'election', text: `${from} starts an election` };
+      return mark('election', `${from} starts an election`);
     case 'leader':
-      return what.leader === from
-        ? { ...base, what: 'leader', text: `${from} becomes the leader` }
-        : null;
+      return what.leader === from ? mark('leader', `${from} becomes the leader`) : null;
     case 'mint': {
       const why = typeof what.reason === 'string' ? `: ${what.reason}` : '';
-      return {
-        ...base,
-        what: 'mint',
-        text: `${from} issues a new token for ${pad ?? 'a pad'}${why}`,
-      };
+      return mark('mint', `${from} issues a new token for ${pad ?? 'a pad'}${why}`);
     }
     default:
       return null;

@@ -88,11 +88,7 @@ export class Statements {
   }
 
   of(sql: string): StatementSync {
-    const known = this.known.get(sql);
-    if (known) return known;
-    const statement = this.database.prepare(sql);
-    this.known.set(sql, statement);
-    return statement;
+    return this.known.get(sql) ?? this.known.getOrInsert(sql, this.database.prepare(sql));
   }
 
   transaction<Result>(act: () => Result): Result {

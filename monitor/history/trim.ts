@@ -15,41 +15,31 @@ const ROWS_A_STEP = 300;
 const PAGES_A_STEP = 100;
 
 /**
- * Each table's guaranteed share of the size limit. Detail is trimmed until all of it is down to its
- * share, and only then the records, so these can fill about three quarters of the file.
+ * A table's guaranteed share of the size limit, and the text columns that determine the size of a
+ * row. Those that are indexed count twice.
+ */
+type Budget = readonly [share: number, texts: string];
+
+/**
+ * Detail is trimmed until all of it is down to its share, and only then the records, so these can
+ * fill about three quarters of the file.
  */
 const DETAIL = {
-  frames: 0.02,
-  events: 0.05,
-  activities: 0.03,
-  passages: 0.02,
-  samples: 0.08,
-  figures: 0.04,
-};
-const RECORDS = {
-  stays: 0.5,
-  alarms: 0.15,
-  spells: 0.06,
-  marks: 0.02,
-  commands: 0.02,
-  watches: 0.01,
-};
-const SHARES: Readonly<Record<Table, number>> = { ...DETAIL, ...RECORDS };
-
-/** The text columns that determine the size of a row. Those that are indexed count twice. */
-const TEXTS: Readonly<Record<Table, string>> = {
-  frames: 'zone, member, kind, receiver, pad',
-  events: 'zone, member, event, pad, what',
-  passages: 'zone, pad, robot',
-  samples: 'member, member',
-  activities: 'member, member, activity',
-  figures: 'radio_share',
-  watches: 'gap',
-  stays: 'zone, pad, pad, robot, robot, reason',
-  alarms: 'alarm, kind, severity, zone, member, member, pad, pad, text, mend, code',
-  spells: 'member, member, kind, pad, reason',
-  marks: 'zone, what, member, pad, text',
-  commands: 'asked_by, verb, member, member, reason, outcome, error, argument',
+  frames: [0.02, 'zone, member, kind, receiver, pad'],
+  events: [0.05, 'zone, member, event, pad, what'],
+  activities: [0.03, 'member, member, activity'],
+  passages: [0.02, 'zone, pad, robot'],
+  samples: [0.08, 'member, member'],
+  figures: [0.04, 'radio_share'],
+} as const;
+const BUDGETS: Readonly<Record<Table, Budget>> = {
+  ...DETAIL,
+  stays: [0.5, 'zone, pad, pad, robot, robot, reason'],
+  alarms: [0.15, 'alarm, kind, severity, zone, member, member, pad, pad, text, mend, code'],
+  spells: [0.06, 'member, member, kind, pad, reason'],
+  marks: [0.02, 'zone, what, member, pad, text'],
+  commands: [0.02, 'asked_by, verb, member, member, reason, outcome, error, argument'],
+  watches: [0.01, 'gap'],
 };
 /** A row's numbers, headers and index entries. */
 const FIXED_BYTES = 45;
@@ -72,7 +62,7 @@ export function expireStep(statements: Statements, table: Table, expiry: Expiry)
 /** Deletes some rows if the history is too large. True while it still is. */
 export function shrinkStep(statements: Statements, maxBytes: number): boolean {
   if (usedBytes(statements) <= maxBytes) return false;
-  const table = fullestOf(statements, DETAIL, maxBytes) ?? fullestOf(statements, SHARES, 0);
+  const table = fullestOf(statements, DETAIL, maxBytes) ?? fullestOf(statements, BUDGETS, 0);
   if (table === null) return false;
   statements.of(`DELETE FROM ${table} WHERE id IN (${oldestRows(table)})`).run();
   return usedBytes(statements) > maxBytes;
@@ -115,13 +105,13 @@ function oldestRows(table: Table): string {
 /** The table that exceeds its share of `totalBytes` by the largest factor; null if none does. */
 function fullestOf(
   statements: Statements,
-  shares: Partial<typeof SHARES>,
+  among: Partial<typeof BUDGETS>,
   totalBytes: number,
 ): Table | null {
   let fullest: Table | null = null;
   let most = totalBytes;
-  for (const table of Object.keys(shares) as Table[]) {
-    const scaled = bytesOf(statements, table) / SHARES[table];
+  for (const table of Object.keys(among) as Table[]) {
+    const scaled = bytesOf(statements, table) / BUDGETS[table][0];
     if (scaled > most) [fullest, most] = [table, scaled];
   }
   return fullest;
@@ -142,7 +132,7 @@ function bytesOf(statements: Statements, table: Table): number {
   const { bytes } = statements
     .of(
       // Ids of rows that were never written count as empty rows.
-      `SELECT total(octet_length(concat(${TEXTS[table]})) + ${FIXED_BYTES}) AS bytes
+      `SELECT total(octet_length(concat(${BUDGETS[table][1]})) + ${FIXED_BYTES}) AS bytes
        FROM json_each(?) AS sampled CROSS JOIN ${table} ON ${table}.id = sampled.value`,
     )
     .get(JSON.stringify(ids)) as { bytes: number };

@@ -30,7 +30,8 @@ export class PlannedStops {
   /** Members that have accepted `stop` since the last update. */
   private readonly accepted = new Set<string>();
   private stoppedZones: ReadonlySet<string | null> = new Set();
-  private areAllStopped = false;
+  /** `roost shutdown` has stopped every zone, and no member has started since. */
+  isSwarmStopped = false;
   /** The pads for which robots are waiting. A shutdown empties the queues first. */
   private wantedPads: ReadonlySet<string | null> = new Set();
 
@@ -41,10 +42,6 @@ export class PlannedStops {
 
   get saved(): SavedStop[] {
     return [...this.stops].map(([id, { boot }]) => [id, boot]);
-  }
-
-  get isSwarmStopped(): boolean {
-    return this.areAllStopped;
   }
 
   noteAccepted(id: string): void {
@@ -76,7 +73,7 @@ export class PlannedStops {
     const wanted = Object.values(view.robots).filter(({ online, wait }) => online && wait);
     this.wantedPads = new Set(wanted.map(({ wait }) => wait!.pad));
     this.stoppedZones = new Set(stopped.map(([zone]) => zone));
-    this.areAllStopped =
+    this.isSwarmStopped =
       stopped.length > 0 && zones.every(([zone]) => zone === null || this.stoppedZones.has(zone));
     return hasChanged;
   }
@@ -84,7 +81,7 @@ export class PlannedStops {
   /** Includes the loss of the broker, which may end with the swarm, as that of `roost up` does. */
   explains({ kind, zone, member, pad }: AlarmView): boolean {
     if (member !== null && !this.stops.has(member)) return false;
-    if (this.areAllStopped || (zone !== null && this.stoppedZones.has(zone))) return true;
+    if (this.isSwarmStopped || (zone !== null && this.stoppedZones.has(zone))) return true;
     const isInTheWay = pad !== member && this.wantedPads.has(pad);
     return kind === 'member-silent' && member !== null && !isInTheWay;
   }

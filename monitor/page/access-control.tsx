@@ -31,7 +31,7 @@ export function AccessControl() {
       >
         <h2 id={title}>Access token</h2>
         {/* The key discards the text and the error of an earlier attempt. */}
-        <TokenForm key={openings} onDone={close} onCancel={close} />
+        <TokenForm key={openings} onClose={close} />
       </dialog>
     </>
   );
@@ -58,12 +58,7 @@ export function AccessNotice() {
   );
 }
 
-interface TokenProps {
-  readonly onDone?: () => void;
-  readonly onCancel?: () => void;
-}
-
-export function TokenForm({ onDone, onCancel }: TokenProps) {
+export function TokenForm({ onClose }: { readonly onClose?: () => void }) {
   const [text, setText] = useState('');
   const [isBusy, setBusy] = useState(false);
   const [problem, setProblem] = useState<string | null>(null);
@@ -76,7 +71,7 @@ export function TokenForm({ onDone, onCancel }: TokenProps) {
     setBusy(false);
     if (why !== null) return setProblem(`${failure}: ${why}.`);
     setText('');
-    onDone?.();
+    onClose?.();
   };
   return (
     <form
@@ -120,8 +115,8 @@ export function TokenForm({ onDone, onCancel }: TokenProps) {
             Forget token
           </button>
         )}
-        {onCancel !== undefined && (
-          <button type="button" onClick={onCancel}>
+        {onClose !== undefined && (
+          <button type="button" onClick={onClose}>
             Cancel
           </button>
         )}

@@ -3,32 +3,23 @@
 import type { HistoryStatus } from '../history/history.ts';
 import type { MonitorPorts } from './ports.ts';
 
-interface Usage {
+export interface Usage {
   /** The share of one core used since the previous sample. */
   readonly cpuShare: number | null;
   readonly memoryBytes: number;
 }
 
-/** Converts cumulative CPU time into a share of one core. */
-export class UsageMeter {
-  private readonly ports: MonitorPorts;
-  private last: { readonly cpuMs: number; readonly atMs: number } | null = null;
-  latest: Usage = { cpuShare: null, memoryBytes: 0 };
-
-  constructor(ports: MonitorPorts) {
-    this.ports = ports;
-    this.sample();
-  }
-
-  sample(): void {
-    const { cpuMs, memoryBytes } = this.ports.usage();
-    const atMs = this.ports.wallMs();
-    const tookMs = this.last === null ? 0 : atMs - this.last.atMs;
-    const cpuShare =
-      this.last === null || tookMs <= 0 ? null : round((cpuMs - this.last.cpuMs) / tookMs);
-    this.latest = { cpuShare, memoryBytes };
-    this.last = { cpuMs, atMs };
-  }
+/** Returns a function that takes a sample, and converts cumulative CPU time into a share of one core. */
+export function usageMeter(ports: MonitorPorts): () => Usage {
+  let last: { readonly cpuMs: number; readonly atMs: number } | null = null;
+  return () => {
+    const { cpuMs, memoryBytes } = ports.usage();
+    const atMs = ports.wallMs();
+    const tookMs = last === null ? 0 : atMs - last.atMs;
+    const cpuShare = last === null || tookMs <= 0 ? null : round((cpuMs - last.cpuMs) / tookMs);
+    last = { cpuMs, atMs };
+    return { cpuShare, memoryBytes };
+  };
 }
 
 interface Health {

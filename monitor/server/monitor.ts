@@ -20,7 +20,7 @@ import { acknowledge } from './acknowledge.ts';
 import { boundedState } from './bounded-state.ts';
 import { CommandLog, type CommandParser, requestText } from './command-log.ts';
 import { Commander, type CommandResult, failed } from './commander.ts';
-import { healthText, UsageMeter } from './health.ts';
+import { healthText, type Usage, usageMeter } from './health.ts';
 import { LiveBroadcaster } from './live.ts';
 import { pagesOf } from './logbook-pages.ts';
 import {
@@ -95,7 +95,8 @@ export class Monitor {
   private readonly commandLog: CommandLog | null;
   private readonly logbookTopic: string;
   private logbooksThisSecond = 0;
-  private readonly meter: UsageMeter;
+  private readonly sampleUsage: () => Usage;
+  private usage: Usage;
   private readonly lost: LostEvents;
   private readonly stops: (() => void)[] = [];
   /** By topic. */
@@ -115,7 +116,8 @@ export class Monitor {
     const { swarm, ports, ingest, history, radios, zones } = options;
     this.radios = new Map(radios.map((radio) => [radio.topic, radio]));
     this.recorder = new Recorder({ history, zones, onEvent: (event) => this.live.event(event) });
-    this.meter = new UsageMeter(ports);
+    this.sampleUsage = usageMeter(ports);
+    this.usage = this.sampleUsage();
     this.lost = new LostEvents((text) => options.log.warn(text));
     this.commander = new Commander({
       ...options,
@@ -330,7 +332,7 @@ export class Monitor {
     this.logbooksThisSecond = 0;
     const counts = { messages: this.messages, dropped: { ...this.dropped }, lost: this.lost.total };
     fold.setMonitor(counts);
-    this.meter.sample();
+    this.usage = this.sampleUsage();
     this.live.tick(nowMs);
     const view = this.view();
     notifier?.update(fold.allAlarms(), view);
@@ -362,7 +364,7 @@ export class Monitor {
       messages: this.messages,
       dropped: this.dropped,
       lost: this.lost.total,
-      usage: this.meter.latest,
+      usage: this.usage,
       history: history?.status() ?? null,
       atMs: this.wallMs(),
     });

@@ -1,4 +1,4 @@
-/** Helpers that fit text and lists to the size of the terminal. */
+/** Helpers that fit text to the size of the terminal. */
 
 import type { NameOf } from '../view/members.ts';
 import type { SwarmView } from '../view/view.ts';
@@ -10,18 +10,6 @@ export type Paint = (tone: Tone, text: string) => string;
 export interface Size {
   readonly width: number;
   readonly height: number;
-}
-
-/** Formats at most `room` lines. If items are omitted, the last line says how many. */
-export function fitList<Item>(
-  items: readonly Item[],
-  room: number,
-  line: (item: Item) => string,
-  more: (rest: number) => string,
-): string[] {
-  if (items.length <= room) return items.map(line);
-  const shown = items.slice(0, Math.max(0, room - 1));
-  return [...shown.map(line), more(items.length - shown.length)];
 }
 
 /** Text in which every UTF-16 unit takes one cell. Segmenting is much slower than this test. */

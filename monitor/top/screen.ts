@@ -13,7 +13,6 @@ import { outageOf } from '../view/outage.ts';
 import { outdatedMembers } from '../view/outdated.ts';
 import type { AlarmView, MemberView, PadView, RobotView, SwarmView } from '../view/view.ts';
 import {
-  fitList,
   lineOf,
   nameCell,
   type Paint,
@@ -56,12 +55,12 @@ export function screen(view: SwarmView, look: TopState, frame: Frame, paint: Pai
     ({ zone, corridor }) => !corridor && inZone(zone),
   );
   const padFrame = { ...row, nameCells: nameCellsOf(zonePads, MIN_PAD_CELLS) };
-  const pads = fitList(
-    zonePads,
-    Math.max(1, Math.floor(height * PAD_SHARE)),
-    (pad) => padLine(pad, padFrame, paint),
-    (rest) => paint('faint', truncate(`  and ${rest} more pads`, width)),
-  );
+  const padRoom = Math.max(1, Math.floor(height * PAD_SHARE));
+  // If pads are omitted, the last line says how many.
+  const listed = zonePads.length <= padRoom ? zonePads : zonePads.slice(0, padRoom - 1);
+  const pads = listed.map((pad) => padLine(pad, padFrame, paint));
+  const rest = zonePads.length - listed.length;
+  if (rest > 0) pads.push(paint('faint', truncate(`  and ${rest} more pads`, width)));
   const outage = view.broker.up && outageOf(view, look.zone);
   const notes = [
     ...(outage ? [paint('bad', truncate(` ${outage}`, width))] : []),

@@ -4,7 +4,7 @@
  */
 import { useCallback, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { type Action, KEYS } from './actions.ts';
-import { Canvas } from './canvas.tsx';
+import { Canvas, type DrawContext, type Surface } from './canvas.tsx';
 import { drawFrames, MANY_FRAMES } from './draw-frames.ts';
 import { drawMarkers, drawMembers } from './draw-members.ts';
 import { drawBatteries, drawGrid } from './draw-time.ts';
@@ -14,7 +14,6 @@ import type { Bar } from './model.ts';
 import { lowerBound } from './model-index.ts';
 import { lineText } from './sentences.ts';
 import { panSpan, type Span, zoomSpan } from './span.ts';
-import type { DrawContext, Surface } from './surface.ts';
 import { timeText } from './times.ts';
 
 interface Props extends Pick<DrawContext, 'data' | 'shown' | 'theme' | 'view'> {

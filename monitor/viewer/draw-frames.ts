@@ -4,8 +4,8 @@
  * histograms of sent and lost frames replace them.
  */
 
+import type { DrawContext } from './canvas.tsx';
 import type { OutcomeGroup } from './model.ts';
-import type { DrawContext } from './surface.ts';
 
 const RANK = 2;
 /** Above this many frames in the window, histograms replace the arrows. */

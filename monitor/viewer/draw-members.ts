@@ -3,10 +3,10 @@
  * while it believes it is on a pad. A thin bar above shows waiting, and one below shows the epoch.
  */
 
+import type { DrawContext } from './canvas.tsx';
 import { MARKERS, type MarkerId } from './markers.ts';
 import type { Bar } from './model.ts';
 import { lowerBound } from './model-index.ts';
-import type { DrawContext } from './surface.ts';
 
 const RANK = 2;
 /** Above this many events in the window, the common ones get no marker on the members' lines. */

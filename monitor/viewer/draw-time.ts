@@ -1,10 +1,10 @@
 /** Draws the time axis, the grid, the overview and the battery curves. */
 
+import type { DrawContext, Surface } from './canvas.tsx';
 import { numberIn } from './hues.ts';
 import { rowTop, type Strip } from './layout.ts';
 import { lowerBound, type ModelIndex } from './model-index.ts';
 import type { Span } from './span.ts';
-import type { DrawContext, Surface } from './surface.ts';
 import type { Theme } from './theme.ts';
 import { ticksOf, timeText } from './times.ts';
 

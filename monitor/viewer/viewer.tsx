@@ -8,7 +8,7 @@
 
 import { useCallback, useMemo, useRef, useState } from 'preact/hooks';
 import { type Action, applyAction, selectedLine, selectLine, type ViewState } from './actions.ts';
-import { Canvas } from './canvas.tsx';
+import { Canvas, type DrawContext, type Surface } from './canvas.tsx';
 import { Diagram } from './diagram.tsx';
 import { AXIS_PX, drawAxis, drawOverview, OVERVIEW_PX } from './draw-time.ts';
 import { filterLabel } from './filter-labels.ts';
@@ -19,7 +19,6 @@ import { MARKERS } from './markers.ts';
 import type { Model } from './model.ts';
 import type { ModelIndex } from './model-index.ts';
 import { lengthOf, middleOf, panSpan, type Span } from './span.ts';
-import type { DrawContext, Surface } from './surface.ts';
 import { tint, useTheme } from './theme.ts';
 import { spanText } from './times.ts';
 import { Transcript } from './transcript.tsx';

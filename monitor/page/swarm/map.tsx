@@ -13,57 +13,49 @@ export function SwarmMap({ zone }: { readonly zone: string | null }) {
   const scene = view === null ? null : sceneOf(view, zone, shown.get(zone));
   if (scene === null) return null;
   shown.set(zone, scene.corners);
+  const { height, pads, robots, lanes, ways, scale, elsewhere } = scene;
   return (
     <section aria-labelledby="map-title">
       <h2 id="map-title">Map</h2>
-      <Drawing scene={scene} />
+      <svg class="map" viewBox={`0 0 100 ${height}`} aria-hidden="true">
+        {lanes.map(({ pad, from, to, width }) => (
+          <path key={pad} class="map-lane" d={`M${from}L${to}`} stroke-width={width} />
+        ))}
+        {ways.map(({ robot, from, to }) => (
+          <line key={robot} class="map-way" x1={from[0]} y1={from[1]} x2={to[0]} y2={to[1]} />
+        ))}
+        {pads.map(({ id, name, x, y, look }) => (
+          <g key={id} class="map-pad" data-look={look}>
+            <rect x={x - 2} y={y - 2} width={4} height={4} rx={0.6} />
+            <text x={x} y={y + 2} dy="1em">
+              {name}
+            </text>
+          </g>
+        ))}
+        {robots.map(({ id, name, x, y, look }) => (
+          <g
+            key={id}
+            class="map-robot"
+            data-look={look}
+            style={{ transform: `translate(${x}px, ${y}px)` }}
+          >
+            <circle r={1.6} />
+            <text y={-2} dy="-0.35em">
+              {name}
+            </text>
+          </g>
+        ))}
+        <path class="map-scale" d={`M2 ${height - 2}v1h${scale.length}v-1`} />
+        <text class="map-metres" x={3 + scale.length} y={height - 1}>
+          {scale.metres} m
+        </text>
+      </svg>
       <ul class="visually-hidden">
-        {[...scene.pads, ...scene.robots].map(({ id, text }) => (
+        {[...pads, ...robots].map(({ id, text }) => (
           <li key={id}>{text}</li>
         ))}
       </ul>
-      {scene.elsewhere > 0 && (
-        <p class="muted">{plural(scene.elsewhere, 'robot')} not shown on the map</p>
-      )}
+      {elsewhere > 0 && <p class="muted">{plural(elsewhere, 'robot')} not shown on the map</p>}
     </section>
-  );
-}
-
-function Drawing({ scene }: { readonly scene: MapScene }) {
-  const { height, pads, robots, lanes, ways, scale } = scene;
-  return (
-    <svg class="map" viewBox={`0 0 100 ${height}`} aria-hidden="true">
-      {lanes.map(({ pad, from, to, width }) => (
-        <path key={pad} class="map-lane" d={`M${from}L${to}`} stroke-width={width} />
-      ))}
-      {ways.map(({ robot, from, to }) => (
-        <line key={robot} class="map-way" x1={from[0]} y1={from[1]} x2={to[0]} y2={to[1]} />
-      ))}
-      {pads.map(({ id, name, x, y, look }) => (
-        <g key={id} class="map-pad" data-look={look}>
-          <rect x={x - 2} y={y - 2} width={4} height={4} rx={0.6} />
-          <text x={x} y={y + 2} dy="1em">
-            {name}
-          </text>
-        </g>
-      ))}
-      {robots.map(({ id, name, x, y, look }) => (
-        <g
-          key={id}
-          class="map-robot"
-          data-look={look}
-          style={{ transform: `translate(${x}px, ${y}px)` }}
-        >
-          <circle r={1.6} />
-          <text y={-2} dy="-0.35em">
-            {name}
-          </text>
-        </g>
-      ))}
-      <path class="map-scale" d={`M2 ${height - 2}v1h${scale.length}v-1`} />
-      <text class="map-metres" x={3 + scale.length} y={height - 1}>
-        {scale.metres} m
-      </text>
-    </svg>
   );
 }

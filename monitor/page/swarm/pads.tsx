@@ -5,8 +5,8 @@ import { blockers } from '../../view/blockers.ts';
 import type { ChargesAnswer } from '../../view/charges.ts';
 import { compareIds } from '../../view/format.ts';
 import { isPassive } from '../../view/guards.ts';
-import { isCurrent, isUnheard, namesOf, type RobotStatus, statusOf } from '../../view/members.ts';
-import type { PadView, SwarmView, WaitView } from '../../view/view.ts';
+import { isCurrent, isUnheard, namesOf, statusOf } from '../../view/members.ts';
+import type { PadView, RobotView, SwarmView, WaitView } from '../../view/view.ts';
 import { lookup } from '../lookup.ts';
 import { MemberLink, useName } from '../member-name.tsx';
 import { memberHash } from '../route.ts';
@@ -113,13 +113,7 @@ export function Occupant({ pad }: { readonly pad: PadView }) {
   const { occupant } = pad;
   // After a power cut, only the pad remembers its robot.
   const last = occupant?.robot ?? pad.leftBehind ?? '';
-  const isSilent = useView(
-    (view) => {
-      const robot = lookup(view?.robots, last);
-      return robot !== null && (isUnheard(robot) || robot.unknown === 'no-data');
-    },
-    [last],
-  );
+  const isSilent = useRobot(last, (one) => isUnheard(one) || one.unknown === 'no-data');
   const lost = isSilent ? [...new Set([...pad.lost, last])] : pad.lost;
   const isLost = occupant === null ? lost.length > 0 : lost.includes(occupant.robot);
   return (
@@ -171,7 +165,7 @@ function Vacancy({ pad }: { readonly pad: PadView }) {
 }
 
 function RobotShort({ id }: { readonly id: string }) {
-  const robot = useView((view) => lookup(view?.robots, id), [id]);
+  const robot = useRobot(id, (one) => one);
   if (robot === null) return <span class="unknown">No data yet</span>;
   return (
     <>
@@ -214,7 +208,7 @@ export function Queue({ pad, shown }: { readonly pad: PadView; readonly shown: n
 /** What keeps the first robot in the queue from the pad. The robot table has each robot's reason. */
 function Obstacle({ pad }: { readonly pad: PadView }) {
   const { robot } = pad.queue[0]!;
-  const waiting = useView((view) => lookup(view?.robots, robot)?.waiting ?? null, [robot]);
+  const waiting = useRobot(robot, (one) => one.waiting);
   const name = useName(robot);
   if (waiting?.pad !== pad.id || waiting.reason === 'queue') return null;
   return (
@@ -227,8 +221,8 @@ function Obstacle({ pad }: { readonly pad: PadView }) {
 
 function QueueRow({ wait }: { readonly wait: WaitView }) {
   const { robot, sinceMs, expectedMs } = wait;
-  const battery = useView((view) => lookup(view?.robots, robot)?.battery ?? null, [robot]);
-  const status = useView((view) => statusIn(view, robot), [robot]);
+  const battery = useRobot(robot, (one) => one.battery);
+  const status = useRobot(robot, statusOf);
   const isAbsent = status === 'offline' || status === null;
   return (
     <tr>
@@ -254,7 +248,8 @@ function QueueRow({ wait }: { readonly wait: WaitView }) {
   );
 }
 
-function statusIn(view: SwarmView | null, id: string): RobotStatus | null {
-  const robot = lookup(view?.robots, id);
-  return robot && statusOf(robot);
+/** Selects part of a robot's record. Null for an unknown robot. */
+function useRobot<T>(id: string, select: (robot: RobotView) => T): T | null {
+  const selectIn = (robot: RobotView | null) => robot && select(robot);
+  return useView((view) => selectIn(lookup(view?.robots, id)), [id]);
 }

@@ -35,20 +35,19 @@ const PER_PAGE = 50;
 interface Column {
   readonly by: RobotColumn;
   readonly title: string;
-  readonly numeric?: boolean;
-  /** Hidden on narrow screens. The robot's panel has the value too. */
-  readonly secondary?: boolean;
+  /** A secondary column is hidden on narrow screens. The robot's panel has the value too. */
+  readonly look?: string;
 }
 
 const COLUMNS: readonly Column[] = [
   { by: 'id', title: 'Robot' },
-  { by: 'zone', title: 'Zone', secondary: true },
+  { by: 'zone', title: 'Zone', look: 'secondary' },
   { by: 'phase', title: 'Status' },
   { by: 'battery', title: 'Battery' },
   { by: 'place', title: 'Queue' },
-  { by: 'wait', title: 'Queued for', numeric: true, secondary: true },
-  { by: 'expected', title: 'ETA', numeric: true, secondary: true },
-  { by: 'software', title: 'Roost version', numeric: true, secondary: true },
+  { by: 'wait', title: 'Queued for', look: 'numeric secondary' },
+  { by: 'expected', title: 'ETA', look: 'numeric secondary' },
+  { by: 'software', title: 'Roost version', look: 'numeric secondary' },
 ];
 
 export function Robots({ filter }: { readonly filter: RobotFilter }) {
@@ -66,6 +65,20 @@ export function Robots({ filter }: { readonly filter: RobotFilter }) {
     setSorting({ by, descending: sorting.by === by && !sorting.descending });
     turn(0);
   };
+  const head = ({ by, title, look = '' }: Column) => {
+    const mine = sorting.by === by;
+    const direction = sorting.descending ? 'descending' : 'ascending';
+    return (
+      <th key={by} scope="col" class={look} {...(mine && { 'aria-sort': direction })}>
+        <button type="button" onClick={() => sort(by)}>
+          {title}
+          <svg viewBox="0 0 8 8" aria-hidden="true" class={mine ? 'sort-on' : 'sort-off'}>
+            <path d={mine && sorting.descending ? 'M1 2h6L4 7z' : 'M1 6h6L4 1z'} />
+          </svg>
+        </button>
+      </th>
+    );
+  };
   const pager = (at: 'top' | 'bottom') => <Pager what="robots" at={at} page={page} turn={turn} />;
   return (
     <section aria-labelledby="robots-title">
@@ -81,11 +94,7 @@ export function Robots({ filter }: { readonly filter: RobotFilter }) {
             {plural(all, 'robot')}
           </caption>
           <thead>
-            <tr>
-              {columns.map((column) => (
-                <Head key={column.by} column={column} sorting={sorting} sort={sort} />
-              ))}
-            </tr>
+            <tr>{columns.map(head)}</tr>
           </thead>
           <tbody>
             {page.items.map((id) => (
@@ -97,31 +106,6 @@ export function Robots({ filter }: { readonly filter: RobotFilter }) {
       {pager('bottom')}
     </section>
   );
-}
-
-interface HeadProps {
-  readonly column: Column;
-  readonly sorting: Sorting;
-  readonly sort: (by: RobotColumn) => void;
-}
-
-function Head({ column, sorting, sort }: HeadProps) {
-  const mine = sorting.by === column.by;
-  const direction = sorting.descending ? 'descending' : 'ascending';
-  return (
-    <th scope="col" class={classOf(column)} {...(mine && { 'aria-sort': direction })}>
-      <button type="button" onClick={() => sort(column.by)}>
-        {column.title}
-        <svg viewBox="0 0 8 8" aria-hidden="true" class={mine ? 'sort-on' : 'sort-off'}>
-          <path d={mine && sorting.descending ? 'M1 2h6L4 7z' : 'M1 6h6L4 1z'} />
-        </svg>
-      </button>
-    </th>
-  );
-}
-
-function classOf({ numeric, secondary }: Column): string {
-  return `${numeric ? 'numeric' : ''} ${secondary ? 'secondary' : ''}`.trim();
 }
 
 function RobotRow({ id, zone }: { readonly id: string; readonly zone: boolean }) {

@@ -62,7 +62,7 @@ abstract class MemberFacts {
   readonly id: string;
   /** Listed in the swarm file, and therefore never removed. */
   readonly expected: boolean;
-  /** It belongs to the swarm (membership.ts). */
+  /** It belongs to the swarm (settle.ts). */
   member = true;
   /** It was removed, deleted from the swarm file and switched off, so the view omits it. */
   isGone = false;
@@ -217,7 +217,7 @@ export class RobotFacts extends MemberFacts {
   /** It stays docked while Roost restarts, as during an update. */
   isRestarting = false;
   /** The corridors that it has entered and not left. */
-  readonly corridors: Set<string> = new Set();
+  readonly corridors = new Set<string>();
   /** Where it last docked, and its level there once the gauge had settled. */
   visit: { readonly pad: string; readonly fromPercent: number | null } | null = null;
   /** The pads that it has confused, according to their contact sensors. */
@@ -290,20 +290,20 @@ export class PadFacts extends MemberFacts {
   service: ReportedService = 'open';
   token: TokenReport | null = null;
   /** The robot that each acceptor has admitted. */
-  readonly grants: Map<string, string | null> = new Map();
+  readonly grants = new Map<string, string | null>();
   /** The last admission known to have ended. Later messages with this fence were delayed. */
   released: FencePair | null = null;
   /** Robots that report being on the pad. */
-  readonly guests: Set<string> = new Set();
+  readonly guests = new Set<string>();
   /** Robots whose `lastPad` is this pad. */
-  readonly lastOn: Set<string> = new Set();
+  readonly lastOn = new Set<string>();
   /** Those of `lastOn` that are offline and not acknowledged. */
   lost: readonly string[] = [];
   /** The guard's report of a robot that never left (left-behind.ts). */
   leftBehind: { readonly robot: string | null; readonly reporter: Member } | null = null;
   deputy: string | null = null;
   /** Robots that have requested the pad. */
-  readonly askers: Set<string> = new Set();
+  readonly askers = new Set<string>();
   occupant: OccupantView | null = null;
   queue: readonly WaitView[] = [];
   /** Durations of recent stays, oldest first. */
@@ -339,7 +339,7 @@ interface TokenReport {
 
 export class ZoneFacts {
   readonly id: string;
-  readonly members: Set<Member> = new Set();
+  readonly members = new Set<Member>();
   /** Set while all members are down, and briefly afterwards. Lists those that failed together. */
   outage: {
     readonly members: ReadonlySet<Member>;

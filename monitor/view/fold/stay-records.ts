@@ -25,13 +25,13 @@ interface Stay extends Mutable<Omit<StayRecord, 'isOngoing'>> {
   exit: EventRecord | null;
 }
 
-interface Robot {
+class Robot {
   /** The latest stay, by pad. An ended one is kept, because its events may arrive out of order. */
-  readonly latest: Map<string, Stay>;
+  readonly latest = new Map<string, Stay>();
   /** Those of its current request or turn. */
-  turnNotes: readonly string[];
-  lastBoot: number | null;
-  lastSeq: number | null;
+  turnNotes: readonly string[] = [];
+  lastBoot: number | null = null;
+  lastSeq: number | null = null;
 }
 
 /** A fold without a history never collects its changes. */
@@ -256,11 +256,7 @@ export class StayRecords {
   }
 
   private of(robot: RobotFacts): Robot {
-    const known = this.robots.get(robot);
-    if (known) return known;
-    const created = { latest: new Map(), turnNotes: [], lastBoot: null, lastSeq: null };
-    this.robots.set(robot, created);
-    return created;
+    return this.robots.get(robot) ?? this.robots.getOrInsert(robot, new Robot());
   }
 }
 
