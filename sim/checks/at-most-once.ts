@@ -8,8 +8,7 @@
 import { frameName } from '../../src/runtime/frame-name.ts';
 import type { Frame } from '../../src/wire/frame.ts';
 import type { Host } from '../world/host.ts';
-import type { Swarm } from '../world/swarm.ts';
-import type { Check } from './check.ts';
+import { Check } from './check.ts';
 
 /** The check remembers at least this many of each member's newest frames. */
 const KEPT = 8192;
@@ -25,35 +24,25 @@ class Frames {
 
   /** Returns false if the frame was already in the set. */
   add({ source, boot, sequence }: Frame): boolean {
-    const incarnation = (source << 16) | boot;
-    let known = this.sequences.get(incarnation);
-    if (!known) {
-      known = new Set();
-      this.sequences.set(incarnation, known);
-    }
+    const known = this.sequences.getOrInsertComputed((source << 16) | boot, () => new Set());
     const before = known.size;
     this.count += 1;
     return known.add(sequence).size > before;
   }
 }
 
-export class AtMostOnceDelivery implements Check {
+export class AtMostOnceDelivery extends Check {
   readonly guarantee = 'S4';
-  private readonly swarm: Swarm;
   /** By member: two generations. The older one is dropped when the newer one is full. */
   private readonly taken = new Map<Host, readonly [newer: Frames, older: Frames]>();
-
-  constructor(swarm: Swarm) {
-    this.swarm = swarm;
-  }
 
   onTake(host: Host, frame: Frame): void {
     const { kind } = frame.message;
     if (kind === 'hello' || kind === 'welcome') return;
-    const [newer, older] = this.taken.get(host) ?? this.begin(host);
+    const [newer, older] = this.taken.getOrInsertComputed(host, () => [new Frames(), new Frames()]);
     if (!newer.add(frame) || older.has(frame)) {
       const which = frameName(this.swarm.roster, frame);
-      this.swarm.fail('S4', `${host.name} accepted ${kind.toUpperCase()} frame ${which} twice`);
+      this.fail(`${host.name} accepted ${kind.toUpperCase()} frame ${which} twice`);
     }
     if (newer.count >= KEPT) this.taken.set(host, [new Frames(), newer]);
   }
@@ -61,11 +50,5 @@ export class AtMostOnceDelivery implements Check {
   /** The next incarnation starts afresh, and relies on the proof of life to reject replays. */
   onDown(host: Host): void {
     this.taken.delete(host);
-  }
-
-  private begin(host: Host): readonly [Frames, Frames] {
-    const generations = [new Frames(), new Frames()] as const;
-    this.taken.set(host, generations);
-    return generations;
   }
 }

@@ -12,9 +12,8 @@ import { type RobotBody, robotBodyOf } from '../world/body.ts';
 import type { Host } from '../world/host.ts';
 import { isCharging } from '../world/outcomes.ts';
 import type { Swarm } from '../world/swarm.ts';
-import type { Check } from './check.ts';
-import { waitsForCorridor } from './corridors.ts';
-import { isResponsive, needsChargeOnPad } from './mutual-exclusion.ts';
+import { Check } from './check.ts';
+import { isResponsive, needsChargeOnPad, waitsForCorridor } from './mutual-exclusion.ts';
 
 type Blockage = 'failed to arrive' | 'docked out of turn' | 'failed to leave';
 
@@ -65,27 +64,25 @@ const MARGIN = 2;
 const CLAIM_BEATS = 8;
 const REACTION_MS = 1000;
 
-export class BlockedPads implements Check {
+export class BlockedPads extends Check {
   readonly guarantee = 'L5';
-  private readonly swarm: Swarm;
   private readonly watches = new Map<Host, Watch>();
 
   constructor(swarm: Swarm) {
-    this.swarm = swarm;
-    this.poll();
+    super(swarm);
+    swarm.schedule.repeat(swarm.options.timing.beatMs, () => {
+      for (const [host, watch] of this.watches) this.check(host, watch);
+    });
   }
 
   onStart(host: Host): void {
     if (!robotBodyOf(host)) return;
-    const turns = {
+    this.watches.set(host, {
       turn: null,
       trips: 0,
       tripsBefore: 0,
       slowestTripMs: 0,
       turnsWithoutDocking: 0,
-    };
-    this.watches.set(host, {
-      ...turns,
       command: null,
       blockage: null,
       isNamed: false,
@@ -153,11 +150,6 @@ export class BlockedPads implements Check {
     });
   }
 
-  private poll(): void {
-    for (const [host, watch] of this.watches) this.check(host, watch);
-    this.swarm.schedule.after(this.swarm.options.timing.beatMs, () => this.poll());
-  }
-
   private check(host: Host, watch: Watch): void {
     const body = robotBodyOf(host)!;
     const { nowMs } = this.swarm.schedule;
@@ -183,8 +175,7 @@ export class BlockedPads implements Check {
     }
     const { id } =
       this.swarm.roster.pads[body.dockState === 'away' ? (watch.turn?.pad ?? body.pad) : body.pad]!;
-    this.swarm.fail(
-      'L5',
+    this.fail(
       `${host.name} ${kind} and blocked ${id} for ${formatDuration(boundMs)} without raising an alarm`,
     );
   }

@@ -15,8 +15,7 @@ import {
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import type { Frame } from '../../src/wire/frame.ts';
 import type { Host } from '../world/host.ts';
-import type { Swarm } from '../world/swarm.ts';
-import type { Check } from './check.ts';
+import { Check } from './check.ts';
 
 interface Waiting {
   /** The robots that have been ahead of this one since it entered the queue. */
@@ -26,28 +25,20 @@ interface Waiting {
   served: boolean;
 }
 
-export class BoundedOvertaking implements Check {
+export class BoundedOvertaking extends Check {
   readonly guarantee = 'L2';
   /** The highest count seen so far. */
   worst = 0;
-  private readonly swarm: Swarm;
-  private readonly waiting: Map<number, Waiting>[];
-  private readonly epochs: number[];
+  private readonly waiting = this.swarm.roster.pads.map(() => new Map<number, Waiting>());
+  private readonly epochs = this.swarm.roster.pads.map(() => 0);
   /** By pad: the newest fence under which a token was passed. */
-  private readonly passed: Fence[];
+  private readonly passed = this.swarm.roster.pads.map((): Fence => NO_FENCE);
   /**
    * By pad: the robot whose turn an outage or intruder interrupted, until the next pass or entry.
    */
   private readonly interrupted: (Host | null)[] = [];
   /** By member: the boot number of its last frame. */
   private readonly boots: number[] = [];
-
-  constructor(swarm: Swarm) {
-    this.swarm = swarm;
-    this.waiting = swarm.roster.pads.map(() => new Map());
-    this.epochs = swarm.roster.pads.map(() => 0);
-    this.passed = swarm.roster.pads.map(() => NO_FENCE);
-  }
 
   onEvent(host: Host, event: TraceEvent): void {
     if (event.event === 'exit' && ['not-renewed', 'pad-occupied', 'slipped'].includes(event.reason))
@@ -118,8 +109,7 @@ export class BoundedOvertaking implements Check {
       other.overtaken += 1;
       this.worst = Math.max(this.worst, other.overtaken);
       if (other.overtaken > this.swarm.options.maxOvertakes)
-        this.swarm.fail(
-          'L2',
+        this.fail(
           `${this.swarm.memberAt(robot)?.name} was overtaken in the queue ${other.overtaken} times, most recently by ${host.name}`,
         );
     }

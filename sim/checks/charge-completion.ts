@@ -16,7 +16,7 @@ import { robotBodyOf } from '../world/body.ts';
 import type { Host } from '../world/host.ts';
 import type { FaultNote, Interruption } from '../world/observer.ts';
 import type { Swarm } from '../world/swarm.ts';
-import type { Check } from './check.ts';
+import { Check } from './check.ts';
 import type { Deliveries } from './deliveries.ts';
 import { isBusy, mayWithdraw } from './optional-charges.ts';
 
@@ -39,9 +39,8 @@ interface Renewal {
   readonly atMs: number;
 }
 
-export class ChargeCompletion implements Check {
+export class ChargeCompletion extends Check {
   readonly guarantee = 'L4';
-  private readonly swarm: Swarm;
   /** Whether this robot's charges must finish, because no fault prevents it. */
   private watched: (host: Host) => boolean;
   private readonly streaks = new Map<Host, number>();
@@ -60,7 +59,7 @@ export class ChargeCompletion implements Check {
 
   /** `undisturbed`: the run has no faults, so all robots are watched. */
   constructor(swarm: Swarm, deliveries: Deliveries, undisturbed: boolean) {
-    this.swarm = swarm;
+    super(swarm);
     this.deliveries = deliveries;
     this.watched = () => undisturbed;
   }
@@ -180,16 +179,12 @@ export class ChargeCompletion implements Check {
       cause === null || isExcused || !this.watched(host) ? 0 : (streaks.get(host) ?? 0) + 1;
     streaks.set(host, streak);
     if (streak >= MAX_INTERRUPTIONS)
-      swarm.fail(
-        'L4',
+      this.fail(
         `${streak} consecutive charges of ${host.name} were interrupted (reason: ${cause})`,
       );
     if (cause !== 'not-renewed') return;
     if (this.covered.has(host))
-      swarm.fail(
-        'L4',
-        `${host.name} had to leave the pad, although no outage outlasted its docked lease`,
-      );
+      this.fail(`${host.name} had to leave the pad, although no outage outlasted its docked lease`);
     this.expectRequest(host);
   }
 
@@ -211,7 +206,7 @@ export class ChargeCompletion implements Check {
       if (held || !isUnfinished || phase !== 'working') return;
       if (this.toppingUp.has(host) && battery > host.charging.requestBelow)
         this.swarm.countException('gauge-reads-high');
-      else this.swarm.fail('L4', `${host.name} did not resume its interrupted charge`);
+      else this.fail(`${host.name} did not resume its interrupted charge`);
     });
   }
 }

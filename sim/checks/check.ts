@@ -3,10 +3,21 @@
  * members, it knows the true time and the state of every member.
  */
 import type { Fence } from '../../src/protocol/index.ts';
-import type { Observer } from '../world/observer.ts';
+import type { Swarm } from '../world/swarm.ts';
 
-export interface Check extends Observer {
-  readonly guarantee: string;
+/** A subclass implements the callbacks of `Observer` that it needs. */
+export abstract class Check {
+  abstract readonly guarantee: string;
+  protected readonly swarm: Swarm;
+
+  constructor(swarm: Swarm) {
+    this.swarm = swarm;
+  }
+
+  /** Ends the run with a violation of this check's guarantee. */
+  protected fail(what: string): void {
+    this.swarm.fail(this.guarantee, what);
+  }
 }
 
 /** Formats a fence as `(epoch,counter)`. */

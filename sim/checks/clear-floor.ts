@@ -25,13 +25,12 @@ import type { ExceptionName } from '../world/exceptions.ts';
 import type { Host } from '../world/host.ts';
 import { withOldGuard } from '../world/rosters.ts';
 import type { Swarm } from '../world/swarm.ts';
-import type { Check } from './check.ts';
+import { Check } from './check.ts';
 import type { Deliveries } from './deliveries.ts';
 import { type Grant, isKept, type Stay, type Stays } from './stays.ts';
 
-export class ClearFloor implements Check {
+export class ClearFloor extends Check {
   readonly guarantee = 'S10';
-  private readonly swarm: Swarm;
   private readonly deliveries: Deliveries;
   private readonly stays: Stays;
   /** The controllers whose last sensor report showed a closed contact. */
@@ -42,7 +41,7 @@ export class ClearFloor implements Check {
   private readonly activeAtMs = new Map<Host, number>();
 
   constructor(swarm: Swarm, deliveries: Deliveries, stays: Stays) {
-    this.swarm = swarm;
+    super(swarm);
     this.deliveries = deliveries;
     this.stays = stays;
   }
@@ -84,7 +83,7 @@ export class ClearFloor implements Check {
       .filter(({ robot }) => robot !== sent && swarm.isInTheWay(robot, pad));
     const exceptions = others.map((stay) => {
       const exception = this.exceptionFor(sent, stay);
-      if (exception === null) swarm.fail('S10', `${sent.name} was sent ${this.describe(stay)}`);
+      if (exception === null) this.fail(`${sent.name} was sent ${this.describe(stay)}`);
       return exception;
     });
     if (exceptions[0]) swarm.countException(exceptions[0], others[0]);

@@ -5,8 +5,7 @@
 import type { BodyCommand, Verb } from '../../src/roles/index.ts';
 import { robotBodyOf } from '../world/body.ts';
 import type { Host } from '../world/host.ts';
-import type { Swarm } from '../world/swarm.ts';
-import type { Check } from './check.ts';
+import { Check } from './check.ts';
 
 interface Watch {
   /** A robot forgets the command with its disk. */
@@ -15,9 +14,8 @@ interface Watch {
   workedMs: number | null;
 }
 
-export class DisabledRobots implements Check {
+export class DisabledRobots extends Check {
   readonly guarantee = 'S9';
-  private readonly swarm: Swarm;
   /** The robots whose last command of the two was `disable`. */
   private readonly asked = new Set<Host>();
   private readonly watches = new Map<Host, Watch>();
@@ -25,10 +23,6 @@ export class DisabledRobots implements Check {
   private readonly down = new Set<Host>();
   /** The bodies that a defect has kept from hearing their last `stop`. */
   private readonly deaf = new Set<Host>();
-
-  constructor(swarm: Swarm) {
-    this.swarm = swarm;
-  }
 
   onCommand(host: Host, verb: Verb): void {
     if (verb === 'disable') this.asked.add(host);
@@ -58,8 +52,8 @@ export class DisabledRobots implements Check {
     const watch = this.watchOf(host);
     if (!watch) return;
     watch.workedMs = null;
-    if (command.do !== 'stop') this.fail(host, `was commanded to ${command.do}`);
-    else if ('makeWay' in command) this.fail(host, 'was commanded to make way');
+    if (command.do !== 'stop') this.blame(host, `was commanded to ${command.do}`);
+    else if ('makeWay' in command) this.blame(host, 'was commanded to make way');
   }
 
   /** A working body keeps reporting its level, so no timer is needed. */
@@ -68,7 +62,7 @@ export class DisabledRobots implements Check {
     if (!watch) return;
     const { workedMs, isOutOfControl } = robotBodyOf(host)!;
     if (this.deaf.has(host) || isOutOfControl || !host.awake) watch.workedMs = null;
-    else if (workedMs > (watch.workedMs ?? workedMs)) this.fail(host, 'has worked');
+    else if (workedMs > (watch.workedMs ?? workedMs)) this.blame(host, 'has worked');
     else watch.workedMs = workedMs;
   }
 
@@ -81,7 +75,7 @@ export class DisabledRobots implements Check {
       this.swarm.countException('drives-unaware');
       this.deaf.add(host);
     }
-    if (dockState !== 'away' && !isOutOfControl) this.fail(host, `has moved, and is ${dockState}`);
+    if (dockState !== 'away' && !isOutOfControl) this.blame(host, `has moved, and is ${dockState}`);
   }
 
   private watchOf(host: Host): Watch | undefined {
@@ -89,7 +83,7 @@ export class DisabledRobots implements Check {
     return watch?.lostDisks === host.lostDisks && !this.down.has(host) ? watch : undefined;
   }
 
-  private fail({ name }: Host, what: string): void {
-    this.swarm.fail('S9', `${name} ${what}, although it was disabled`);
+  private blame({ name }: Host, what: string): void {
+    this.fail(`${name} ${what}, although it was disabled`);
   }
 }

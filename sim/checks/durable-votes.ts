@@ -11,8 +11,7 @@ import { type Message, type MessageKind, majority } from '../../src/protocol/ind
 import type { Frame } from '../../src/wire/frame.ts';
 import type { Host } from '../world/host.ts';
 import type { Swarm } from '../world/swarm.ts';
-import type { Check } from './check.ts';
-import { RecentMap } from './check.ts';
+import { Check, RecentMap } from './check.ts';
 import { isKept, type Notice, noticeAt } from './stays.ts';
 
 /** Messages that commit a robot to what is on its disk. */
@@ -21,10 +20,9 @@ const BINDING_KINDS: ReadonlySet<MessageKind> = new Set(['admit', 'vote', 'claim
 /** How many disks of one member the check distinguishes. */
 const MAX_DISKS = 64;
 
-export class DurableVotes implements Check {
+export class DurableVotes extends Check {
   readonly guarantee = 'S5';
-  private readonly swarm: Swarm;
-  private readonly witnesses: DiskWitnesses;
+  private readonly witnesses = new DiskWitnesses(this.swarm);
   /** Members that have voted or admitted with their original disk. */
   private readonly bound = new Set<number>();
   /** By member: `lostDisks` when it last raised its boot number, and so learned of a restore. */
@@ -39,11 +37,6 @@ export class DurableVotes implements Check {
     readonly lostDisks: number;
   }[] = [];
 
-  constructor(swarm: Swarm) {
-    this.swarm = swarm;
-    this.witnesses = new DiskWitnesses(swarm);
-  }
-
   onStart(host: Host): void {
     this.witnesses.noteStart(host);
   }
@@ -57,8 +50,7 @@ export class DurableVotes implements Check {
     if (message.kind === 'hello') this.witnesses.noteHello(host, message.nonce);
     if (!BINDING_KINDS.has(message.kind) || !host.isRobot) return;
     if (this.swarm.members.visitors.includes(host))
-      this.swarm.fail(
-        'S5',
+      this.fail(
         `${host.name} sent ${message.kind.toUpperCase()}, although it is only a visitor in this zone`,
       );
     if (message.kind === 'admit' && message.needsController) return;
@@ -72,17 +64,14 @@ export class DurableVotes implements Check {
     const before = this.ballots.get(key);
     if (before !== undefined && before !== choice) {
       const [one, other] = [before, choice].map((index) => this.swarm.memberAt(index)?.name);
-      this.swarm.fail(
-        'S5',
-        `${host.name} voted for both ${one} and ${other} in epoch ${message.epoch}`,
-      );
+      this.fail(`${host.name} voted for both ${one} and ${other} in epoch ${message.epoch}`);
     }
     this.ballots.set(key, choice);
   }
 
   private judgeLostDisk(host: Host, { kind }: Message): void {
     if (this.witnesses.mayPassAsNew(host)) this.swarm.countException('disk-forgotten');
-    else this.swarm.fail('S5', `${host.name} sent ${kind.toUpperCase()} after losing its disk`);
+    else this.fail(`${host.name} sent ${kind.toUpperCase()} after losing its disk`);
   }
 
   /** Whether the host has agreed to a roster change that accepts its current disk. */
@@ -110,7 +99,7 @@ export class DurableVotes implements Check {
     // A roster change may accept a restored disk before its member starts.
     const isIntact = !disk.lost && !(disk.restored && before?.lostDisks !== lostDisks);
     if (before && before.incarnation !== incarnation && boot <= before.boot && isIntact)
-      this.swarm.fail('S5', `${host.name} reused boot number ${boot} after a restart`);
+      this.fail(`${host.name} reused boot number ${boot} after a restart`);
     this.boots[index] = { boot, incarnation, lostDisks };
   }
 }
@@ -201,4 +190,25 @@ function noteWelcome(
   if (!answer || handshake.answered.has(from)) return;
   handshake.answered.add(from);
   if (answer.otherDisk) handshake.saveAtReport ??= disk.saveCount;
+}
+
+/**
+ * S5 for identical robots: every frame from a slot comes from the disk that the slot was granted
+ * to. Two disks therefore never vote from one slot, in any epoch.
+ */
+export class SlotOwnership extends Check {
+  readonly guarantee = 'S5';
+  /** By slot: the first host that sent from it, and that host's disk. */
+  private readonly owners = new Map<number, { readonly name: string; readonly disk: number }>();
+
+  onSay({ name, isRobot, slots }: Host, { kind }: Message, { source }: Frame): void {
+    if (!isRobot || !slots) return;
+    const { disk } = slots;
+    const owner = this.owners.get(source);
+    if (!owner) this.owners.set(source, { name, disk });
+    else if (owner.disk !== disk)
+      this.fail(
+        `${name} sent ${kind.toUpperCase()} from slot ${source + 1}, which was assigned to a different disk (on ${owner.name})`,
+      );
+  }
 }

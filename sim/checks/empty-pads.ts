@@ -14,7 +14,7 @@ import { robotBodyOf } from '../world/body.ts';
 import type { Host } from '../world/host.ts';
 import type { Swarm } from '../world/swarm.ts';
 import type { BlockedPads } from './blocked-pads.ts';
-import type { Check } from './check.ts';
+import { Check } from './check.ts';
 import type { Deliveries } from './deliveries.ts';
 import { controllerTokenMs } from './resumption.ts';
 
@@ -39,9 +39,8 @@ interface Wait {
   readonly isBehindJam: boolean;
 }
 
-export class EmptyPads implements Check {
+export class EmptyPads extends Check {
   readonly guarantee = 'L7';
-  private readonly swarm: Swarm;
   private readonly deliveries: Deliveries;
   private readonly blockedPads: BlockedPads | null;
   private readonly waits = new Map<Host, Wait>();
@@ -53,10 +52,10 @@ export class EmptyPads implements Check {
   private readonly releases = new Map<Host, number>();
 
   constructor(swarm: Swarm, deliveries: Deliveries, blockedPads: BlockedPads | null) {
+    super(swarm);
     this.blockedPads = blockedPads;
-    this.swarm = swarm;
     this.deliveries = deliveries;
-    this.poll();
+    swarm.schedule.repeat(deliveries.newsMs / 4, () => this.poll());
   }
 
   onDock(): void {
@@ -96,10 +95,7 @@ export class EmptyPads implements Check {
     if (event.event !== 'alarm' || event.code !== 'robot-left-on-pad' || host.disk.lost) return;
     const robot = this.swarm.leftRobotOf(host, event.pad!);
     if (robot && this.departureOf(robot, host)?.heardBy?.includes(host))
-      this.swarm.fail(
-        'L7',
-        `${host.name} is waiting for ${robot.name}, which has reported its departure`,
-      );
+      this.fail(`${host.name} is waiting for ${robot.name}, which has reported its departure`);
   }
 
   /** A robot that restarts, or has a false dock signal, may announce itself on a pad again. */
@@ -141,7 +137,6 @@ export class EmptyPads implements Check {
     const { robots } = swarm.members;
     for (const host of this.waits.keys()) if (!robots.includes(host)) this.waits.delete(host);
     for (const host of robots) this.check(host);
-    swarm.schedule.after(deliveries.newsMs / 4, () => this.poll());
   }
 
   private check(host: Host): void {
@@ -173,8 +168,7 @@ export class EmptyPads implements Check {
       wait.sinceMs = Number.POSITIVE_INFINITY;
       return;
     }
-    swarm.fail(
-      'L7',
+    this.fail(
       `${host.name} waited ${formatDuration(boundMs)} for the empty pad ${id}, and no true alarm said how to free it`,
     );
   }

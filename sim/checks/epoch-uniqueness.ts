@@ -16,8 +16,7 @@ import {
 } from '../../src/protocol/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import type { Host } from '../world/host.ts';
-import type { Swarm } from '../world/swarm.ts';
-import { type Check, formatFence, RecentMap } from './check.ts';
+import { Check, formatFence, RecentMap } from './check.ts';
 
 /** More counters than an epoch ever has. */
 const COUNTERS = 2 ** 32;
@@ -39,9 +38,8 @@ function isForgotten(mint: Mint, host: Host): boolean {
   return isRestored && robotMembers(rosterAfter(host.config.roster, host.history)).length === 1;
 }
 
-export class EpochUniqueness implements Check {
+export class EpochUniqueness extends Check {
   readonly guarantee = 'S2';
-  private readonly swarm: Swarm;
   private readonly leaders = new RecentMap<Use>();
   private readonly mints = new RecentMap<Mint>();
   /** By controller: the last token that it sent, and how many disks it had lost by then. */
@@ -49,24 +47,16 @@ export class EpochUniqueness implements Check {
   /** By fence: the member that first used it, and in which message. */
   private readonly users = new RecentMap<Use & { readonly message: Message }>();
 
-  constructor(swarm: Swarm) {
-    this.swarm = swarm;
-  }
-
   onEvent(host: Host, event: TraceEvent): void {
     if (event.event === 'leader' && event.leader === host.index) {
       const before = this.onSideOf(host, this.leaders.get(event.epoch))?.host;
       if (before && before !== host)
-        this.swarm.fail(
-          'S2',
-          `${before.name} and ${host.name} both became leader of epoch ${event.epoch}`,
-        );
+        this.fail(`${before.name} and ${host.name} both became leader of epoch ${event.epoch}`);
       this.leaders.set(event.epoch, { host, history: host.history });
     }
     if (event.event !== 'mint') return;
     if (host.isRobot === isControllerFence(event.fence))
-      this.swarm.fail(
-        'S2',
+      this.fail(
         `${host.name} issued fencing token ${formatFence(event.fence)}, which is outside its counter range`,
       );
     if (!host.isRobot) return;
@@ -74,8 +64,7 @@ export class EpochUniqueness implements Check {
     const before = this.onSideOf(host, this.mints.get(key));
     if (before && isForgotten(before, host)) this.swarm.countException('only-voter-restored');
     else if (before)
-      this.swarm.fail(
-        'S2',
+      this.fail(
         `${before.host.name} and then ${host.name} issued a token for the same pad in epoch ${event.fence.epoch}`,
       );
     // Only a token from the other side of a fork excuses a fence that two robots use.
@@ -99,8 +88,7 @@ export class EpochUniqueness implements Check {
     this.issued.set(host, { fence, lostDisks });
     if (before?.lostDisks !== lostDisks || isSame(before.fence, fence)) return;
     if (fence.epoch <= before.fence.epoch)
-      this.swarm.fail(
-        'S2',
+      this.fail(
         `${host.name} issued fencing token ${formatFence(fence)} after ${formatFence(before.fence)}, without a newer epoch`,
       );
   }
@@ -114,8 +102,7 @@ export class EpochUniqueness implements Check {
     // Forwarding an unchanged TOKEN does not use its fence.
     if (before?.host === host || (before && isDeepStrictEqual(before.message, message))) return;
     if (before && !this.mints.get(this.mintKey(pad, fence))?.isRepeated)
-      this.swarm.fail(
-        'S2',
+      this.fail(
         `${before.host.name} and ${host.name} both used fencing token ${formatFence(fence)}`,
       );
     this.users.set(key, { host, history: host.history, message });

@@ -12,7 +12,7 @@ import { slowestChargeMs } from '../world/fleet.ts';
 import type { Host } from '../world/host.ts';
 import { MIN_SPEED_FACTOR } from '../world/pace.ts';
 import type { Swarm } from '../world/swarm.ts';
-import type { Check } from './check.ts';
+import { Check } from './check.ts';
 import {
   excuseCharged,
   hasChargingRules,
@@ -23,11 +23,10 @@ import {
 import { controllerDelayMs } from './resumption.ts';
 import { afterPauses } from './role-pauses.ts';
 
-export class EventualAdmission implements Check {
+export class EventualAdmission extends Check {
   readonly guarantee = 'L1';
   /** Every servable robot has been served since the last heal. */
   done = true;
-  private readonly swarm: Swarm;
   private unserved = new Set<Host>();
   private heals = 0;
   private interruptions = 0;
@@ -40,7 +39,7 @@ export class EventualAdmission implements Check {
 
   /** `undisturbed`: the run has no faults, so all robots are watched. */
   constructor(swarm: Swarm, undisturbed: boolean) {
-    this.swarm = swarm;
+    super(swarm);
     this.watched = () => undisturbed;
   }
 
@@ -64,8 +63,7 @@ export class EventualAdmission implements Check {
       for (const host of this.unserved) if (hasLeftCharged(host)) this.noteServed(host);
       if (this.done) return;
       const names = [...this.unserved].map((host) => host.name).join(', ');
-      swarm.fail(
-        'L1',
+      this.fail(
         `robots still not admitted ${formatDuration(boundMs)} after the faults ended: ${names}`,
       );
     });
@@ -138,13 +136,10 @@ export class EventualAdmission implements Check {
     schedule.after(boundMs, () => {
       if (request.isWithdrawn || interruptions !== this.interruptions) return;
       if (this.waiting.get(host) === request)
-        this.swarm.fail('L1', `${host.name} requested a pad but was not admitted within ${within}`);
+        this.fail(`${host.name} requested a pad but was not admitted within ${within}`);
       // The robot's battery may have run empty, but some robot must have been admitted.
       else if (entries === this.entries)
-        this.swarm.fail(
-          'L1',
-          `${host.name} requested a pad, but no robot was admitted within ${within}`,
-        );
+        this.fail(`${host.name} requested a pad, but no robot was admitted within ${within}`);
     });
   }
 

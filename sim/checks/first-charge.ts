@@ -9,7 +9,7 @@ import type { TraceEvent } from '../../src/runtime/trace.ts';
 import type { Host } from '../world/host.ts';
 import type { FaultNote, Interruption } from '../world/observer.ts';
 import type { Swarm } from '../world/swarm.ts';
-import type { Check } from './check.ts';
+import { Check } from './check.ts';
 import { isWaiting } from './pad-utilization.ts';
 
 const HARMLESS = ['slow-disk', 'slow-disks', 'set-batteries'];
@@ -17,9 +17,8 @@ const HARMLESS = ['slow-disk', 'slow-disks', 'set-batteries'];
 const WITHIN = { beats: 300, saves: 20 } as const;
 const MAX_LOST_LEASES = 3;
 
-export class FirstCharge implements Check {
+export class FirstCharge extends Check {
   readonly guarantee = 'L1';
-  private readonly swarm: Swarm;
   private isExcused = false;
   private hasLeader = false;
   private hasRequest = false;
@@ -29,7 +28,7 @@ export class FirstCharge implements Check {
   private saveMs = 0;
 
   constructor(swarm: Swarm) {
-    this.swarm = swarm;
+    super(swarm);
     this.expect('no leader was elected', () => this.hasLeader || !this.isConnected);
   }
 
@@ -72,9 +71,6 @@ export class FirstCharge implements Check {
     if (waitedMs < boundMs)
       schedule.after(boundMs - waitedMs, () => this.expect(problem, isMet, boundMs));
     else if (!this.isExcused && !isMet())
-      this.swarm.fail(
-        'L1',
-        `${problem} within ${formatDuration(boundMs)}, although no fault prevented it`,
-      );
+      this.fail(`${problem} within ${formatDuration(boundMs)}, although no fault prevented it`);
   }
 }

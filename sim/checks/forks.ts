@@ -16,22 +16,21 @@ import type { Host } from '../world/host.ts';
 import type { FaultNote } from '../world/observer.ts';
 import { conflicts } from '../world/sides.ts';
 import type { Swarm } from '../world/swarm.ts';
-import type { Check } from './check.ts';
+import { Check } from './check.ts';
 import type { Deliveries } from './deliveries.ts';
 
 /** An operator may need a join for each side. */
 const JOIN_ROUNDS = 5;
 
-export class NoticedForks implements Check {
+export class NoticedForks extends Check {
   readonly guarantee = 'S7';
-  private readonly swarm: Swarm;
   private readonly deliveries: Deliveries;
   private readonly changedAtMs = new Map<Host, number>();
   private reconcilesSinceMs = Number.POSITIVE_INFINITY;
   private isPolling = false;
 
   constructor(swarm: Swarm, deliveries: Deliveries) {
-    this.swarm = swarm;
+    super(swarm);
     this.deliveries = deliveries;
   }
 
@@ -61,7 +60,7 @@ export class NoticedForks implements Check {
     const forMs = this.noticeMs + swarm.options.timing.leaseMs;
     const unaware = voters.filter((voter) => !this.rivalOf(swarm.hosts[voter]!, forMs));
     if (unaware.length < majority(voters.length))
-      swarm.fail('S7', `${host.name} was admitted to ${id} by robots that could hear a fork`);
+      this.fail(`${host.name} was admitted to ${id} by robots that could hear a fork`);
   }
 
   private poll(): void {
@@ -79,7 +78,7 @@ export class NoticedForks implements Check {
       joinEpochOf(history) === joinEpochOf(host.history);
     const equal = this.rivalOf(host, noticeMs, isEqual);
     if (equal && !host.role!.describe().alarms?.some(({ code }) => code === 'members-disagree'))
-      swarm.fail('S7', `${host.name} raised no alarm, although ${equal.name} has another history`);
+      this.fail(`${host.name} raised no alarm, although ${equal.name} has another history`);
     const joinMs = JOIN_ROUNDS * noticeMs;
     const isDue = swarm.schedule.nowMs - this.reconcilesSinceMs > joinMs;
     const rival = this.rivalOf(host, joinMs, (history) => isDue || !isEqual(history));

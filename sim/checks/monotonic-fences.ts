@@ -7,15 +7,14 @@ import {
   compareFences,
   type Durable,
   type Fence,
+  isJoint,
   isSame,
   type Message,
   NO_FENCE,
 } from '../../src/protocol/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import type { Host } from '../world/host.ts';
-import type { Swarm } from '../world/swarm.ts';
-import { type Check, formatFence } from './check.ts';
-import { FenceOrder } from './fence-order.ts';
+import { Check, formatFence } from './check.ts';
 
 interface Admitted {
   /** The last admission of the current incarnation. */
@@ -24,26 +23,19 @@ interface Admitted {
   heard: Fence | null;
 }
 
-export class MonotonicFences implements Check {
+export class MonotonicFences extends Check {
   readonly guarantee = 'S3';
-  private readonly swarm: Swarm;
   /** By acceptor and pad. */
   private readonly admitted = new Map<number, Admitted>();
   private readonly order = new FenceOrder();
 
-  constructor(swarm: Swarm) {
-    this.swarm = swarm;
-  }
-
   onEvent(host: Host, event: TraceEvent): void {
-    if (this.order.restartsOrder(host, event))
-      for (const pad of this.swarm.roster.pads.keys()) this.of(host, pad).heard = null;
+    if (this.order.restartsOrder(host, event)) this.forget(host, 'heard');
     if (event.event === 'admit') {
       const known = this.of(host, event.pad);
       for (const last of [known.latest, known.heard])
         if (last && compareFences(event.fence, last) <= 0)
-          this.swarm.fail(
-            'S3',
+          this.fail(
             `${host.name} admitted fencing token ${formatFence(event.fence)} after it had already admitted ${formatFence(last)}`,
           );
       known.latest = event.fence;
@@ -62,19 +54,17 @@ export class MonotonicFences implements Check {
     if (message.kind !== 'change' || !message.made || !('disk' in message.change)) return;
     // The member has a new disk, to which its earlier admissions do not apply (S5).
     const newcomer = this.swarm.hosts[message.change.place];
-    if (newcomer)
-      for (const pad of this.swarm.roster.pads.keys()) this.of(newcomer, pad).heard = null;
+    if (newcomer) this.forget(newcomer, 'heard');
   }
 
   onStart(host: Host): void {
-    const { disk, index, name } = host;
+    const { disk, name } = host;
     const durable = disk.stored(this.swarm.crypto);
     if (durable === null || disk.lost) return;
     this.swarm.roster.pads.forEach((_, pad) => {
-      const heard = this.admitted.get(index * this.swarm.roster.pads.length + pad)?.heard;
+      const { heard } = this.of(host, pad);
       if (heard && compareFences(ceilingOf(durable, pad), heard) < 0)
-        this.swarm.fail(
-          'S3',
+        this.fail(
           `${name} restarted and forgot that it had admitted fencing token ${formatFence(heard)}`,
         );
     });
@@ -82,9 +72,11 @@ export class MonotonicFences implements Check {
 
   /** An admission that was never announced may be lost with the power. */
   onDown(host: Host): void {
-    this.swarm.roster.pads.forEach((_, pad) => {
-      this.of(host, pad).latest = null;
-    });
+    this.forget(host, 'latest');
+  }
+
+  private forget(host: Host, which: keyof Admitted): void {
+    for (const pad of this.swarm.roster.pads.keys()) this.of(host, pad)[which] = null;
   }
 
   private hear(host: Host, pad: number, fence: Fence): void {
@@ -94,12 +86,32 @@ export class MonotonicFences implements Check {
 
   private of(host: Host, pad: number): Admitted {
     const key = host.index * this.swarm.roster.pads.length + pad;
-    const known = this.admitted.get(key) ?? { latest: null, heard: null };
-    this.admitted.set(key, known);
-    return known;
+    return this.admitted.getOrInsert(key, { latest: null, heard: null });
   }
 }
 
 function ceilingOf(durable: Durable | null, pad: number): Fence {
   return durable?.acceptors[pad]?.ceiling ?? NO_FENCE;
+}
+
+/**
+ * Detects where the order of a pad's fences may restart. A controller's epochs exist only on its
+ * own disk, so once it has issued a token, S3 holds per disk and not across a disk loss. A restored
+ * backup may admit an old token before it learns that it was restored. With the guard `hub`, a robot
+ * admits with a new disk too.
+ */
+export class FenceOrder {
+  private readonly issuers = new Set<Host>();
+  /** By acceptor: how many disks it had lost when it last admitted. */
+  private readonly lostDisks = new Map<Host, number>();
+
+  /** Returns true for an admission whose fence need not exceed the earlier ones. */
+  restartsOrder(host: Host, event: TraceEvent): boolean {
+    if (event.event === 'mint' && !host.isRobot) this.issuers.add(host);
+    if (event.event !== 'admit') return false;
+    const isNewDisk = host.lostDisks !== (this.lostDisks.get(host) ?? 0);
+    this.lostDisks.set(host, host.lostDisks);
+    const isCompanion = host.isRobot && isJoint(host.config.roster.pads[event.pad]!);
+    return isNewDisk && (isCompanion || this.issuers.has(host) || host.disk.restored);
+  }
 }

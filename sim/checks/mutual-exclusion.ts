@@ -6,14 +6,21 @@
  * its robot is still on. Two sides of a split swarm know nothing of each other's leases where
  * robots accept, so forks.ts judges those.
  */
-import { type Fence, type History, isSame, robotsAccept } from '../../src/protocol/index.ts';
+import {
+  corridorsTo,
+  type Fence,
+  type History,
+  isSame,
+  robotsAccept,
+} from '../../src/protocol/index.ts';
 import { withReserve } from '../../src/roles/charging/index.ts';
+import type { DockState } from '../../src/roles/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { robotBodyOf } from '../world/body.ts';
 import type { Host } from '../world/host.ts';
 import { isCharging } from '../world/outcomes.ts';
 import type { Swarm } from '../world/swarm.ts';
-import { type Check, formatFence } from './check.ts';
+import { Check, formatFence } from './check.ts';
 import type { Stays } from './stays.ts';
 
 interface Belief {
@@ -27,11 +34,10 @@ interface Belief {
 /** Reaction time after a start or resume, in addition to undocking. */
 const REACTION_MS = 100;
 
-export class MutualExclusion implements Check {
+export class MutualExclusion extends Check {
   readonly guarantee = 'S1';
-  private readonly swarm: Swarm;
   private readonly stays: Stays;
-  private readonly beliefs: Map<number, Belief>[];
+  private readonly beliefs = this.swarm.roster.pads.map(() => new Map<number, Belief>());
   /** By robot: the fence of its last entry. */
   private readonly entered = new Map<number, Fence>();
   /** By robot: its history when it was last granted a lease. */
@@ -42,9 +48,8 @@ export class MutualExclusion implements Check {
   private readonly stayers = new Set<Host>();
 
   constructor(swarm: Swarm, stays: Stays) {
+    super(swarm);
     this.stays = stays;
-    this.swarm = swarm;
-    this.beliefs = swarm.roster.pads.map(() => new Map());
   }
 
   onEvent(host: Host, event: TraceEvent): void {
@@ -78,8 +83,7 @@ export class MutualExclusion implements Check {
       this.stayers.add(other.host);
       swarm.countException('released-lease');
     } else
-      swarm.fail(
-        'S1',
+      this.fail(
         `${host.name} and ${other.host.name} both held a lease for the same pad, with fencing tokens ` +
           `${formatFence(fence)} and ${formatFence(other.fence)}`,
       );
@@ -105,18 +109,13 @@ export class MutualExclusion implements Check {
     if (pad == null || this.swarm.options.corridors) return;
     const { incarnation, awakeSinceMs } = host;
     this.swarm.schedule.after(graceMs(host), () => {
-      if (
-        host.incarnation !== incarnation ||
-        host.awakeSinceMs !== awakeSinceMs ||
-        !isResponsive(host)
-      )
-        return;
+      const isUndisturbed = host.incarnation === incarnation && host.awakeSinceMs === awakeSinceMs;
+      if (!isUndisturbed || !isResponsive(host)) return;
       const other = this.occupants(pad).find(
         (one) => one !== host && !this.areApart(pad, host, one),
       );
       if (other && host.body?.onPad === pad && !isOutOfControl(host) && !this.stayers.has(host))
-        this.swarm.fail(
-          'S1',
+        this.fail(
           `${host.name} stayed on the pad after resuming from a freeze, while ${other.name} held the lease`,
         );
     });
@@ -141,7 +140,7 @@ export class MutualExclusion implements Check {
       if (isOutOfControl(other) || this.stayers.has(other) || this.areApart(pad, host, other))
         continue;
       if (this.swarm.schedule.nowMs - other.awakeSinceMs > graceMs(other))
-        this.swarm.fail('S1', `${host.name} was admitted while ${other.name} was still on the pad`);
+        this.fail(`${host.name} was admitted while ${other.name} was still on the pad`);
     }
   }
 
@@ -160,8 +159,7 @@ export class MutualExclusion implements Check {
     if (other.index === robot && mayStay)
       this.swarm.countException('admitted-in-place', this.stays.of(other));
     else
-      this.swarm.fail(
-        'S1',
+      this.fail(
         `${acceptor.name} admitted ${this.swarm.memberAt(robot)?.name} while ${other.name} was already on its contacts`,
       );
   }
@@ -171,8 +169,7 @@ export class MutualExclusion implements Check {
     const host = this.swarm.memberAt(robot);
     const last = this.entered.get(robot);
     if (host?.body?.onPad !== pad || !last || !isSame(last, fence) || isOutOfControl(host)) return;
-    this.swarm.fail(
-      'S1',
+    this.fail(
       `${acceptor.name} released the lease of ${host.name} after that robot restarted, although it was still on the pad`,
     );
   }
@@ -205,4 +202,57 @@ function graceMs({ body, clock }: Host): number {
 
 function isHeld({ host, incarnation, untilLocalMs }: Belief): boolean {
   return host.alive && host.incarnation === incarnation && untilLocalMs > host.localMs();
+}
+
+interface Passage {
+  readonly corridors: readonly number[];
+  readonly sinceMs: number;
+}
+
+/**
+ * S1 for corridors: a robot enters a corridor only with a lease, and meets no other robot there.
+ * S10 judges the meetings with a robot whose process is not in control of the body.
+ */
+export class FreeCorridors extends Check {
+  readonly guarantee = 'S1';
+  private readonly exclusion: MutualExclusion;
+  private readonly passages = new Map<Host, Passage>();
+
+  constructor(swarm: Swarm, exclusion: MutualExclusion) {
+    super(swarm);
+    this.exclusion = exclusion;
+  }
+
+  onPlace(host: Host, dockState: DockState, pad: number): void {
+    if (dockState === 'away' || dockState === 'docked') this.passages.delete(host);
+    // A robot that turns around is already in the corridor.
+    else if (!this.passages.has(host)) {
+      const corridors = corridorsTo(this.swarm.roster, pad);
+      // A slow process does not know yet how far its body has driven.
+      if (isResponsive(host) && !isOutOfControl(host)) this.check(host, corridors);
+      this.passages.set(host, { corridors, sinceMs: this.swarm.schedule.nowMs });
+    }
+  }
+
+  private check(host: Host, corridors: readonly number[]): void {
+    for (const corridor of corridors) {
+      const id = this.swarm.roster.pads[corridor]!.id;
+      if (!this.exclusion.occupants(corridor).includes(host))
+        this.fail(`${host.name} entered corridor ${id} without a lease`);
+      for (const [other, passage] of this.passages)
+        if (passage.corridors.includes(corridor) && couldKnow(other, passage))
+          this.fail(`${host.name} entered corridor ${id} while ${other.name} was in it`);
+    }
+  }
+}
+
+/** The robot wants to leave, but holds back the command until it has the corridors. */
+export function waitsForCorridor(swarm: Swarm, host: Host, command: string | null): boolean {
+  if (!swarm.options.corridors || command === 'leave') return false;
+  return host.role?.describe().phase === 'leaving';
+}
+
+/** The robot's process has been awake and in control for the whole passage. */
+function couldKnow(host: Host, { sinceMs }: Passage): boolean {
+  return isResponsive(host) && !isOutOfControl(host) && host.awakeSinceMs <= sinceMs;
 }

@@ -8,16 +8,15 @@ import type { BodyCommand, BodyReport } from '../../src/roles/index.ts';
 import { type RobotBody, robotBodyOf } from '../world/body.ts';
 import type { Host } from '../world/host.ts';
 import type { Swarm } from '../world/swarm.ts';
-import type { Check } from './check.ts';
+import { Check } from './check.ts';
 import type { Deliveries } from './deliveries.ts';
 import type { Stays } from './stays.ts';
 
 /** A robot treats `docked` within this share of `settleMs` after `away` as signal bounce. */
 const BOUNCE_SHARE = 1 / 6;
 
-export class OccupiedPads implements Check {
+export class OccupiedPads extends Check {
   readonly guarantee = 'S8';
-  private readonly swarm: Swarm;
   private readonly deliveries: Deliveries;
   private readonly stays: Stays;
   /** By robot: since when its process has known that it is on a pad. */
@@ -31,10 +30,10 @@ export class OccupiedPads implements Check {
   private readonly misledUntilMs = new Map<Host, number>();
 
   constructor(swarm: Swarm, deliveries: Deliveries, stays: Stays) {
+    super(swarm);
     this.stays = stays;
-    this.swarm = swarm;
     this.deliveries = deliveries;
-    this.poll();
+    swarm.schedule.repeat(swarm.options.timing.beatMs, () => this.checkAll());
   }
 
   onDrive(host: Host, command: BodyCommand): void {
@@ -93,11 +92,6 @@ export class OccupiedPads implements Check {
       this.misledUntilMs.set(host, schedule.nowMs + options.charging.settleMs! / 2);
   }
 
-  private poll(): void {
-    this.checkAll();
-    this.swarm.schedule.after(this.swarm.options.timing.beatMs, () => this.poll());
-  }
-
   private checkAll(): void {
     for (const [host, command] of this.commands)
       if (command.do === 'approach' && robotBodyOf(host)!.dockState === 'approaching')
@@ -115,8 +109,7 @@ export class OccupiedPads implements Check {
       if (alarms.some(({ code }) => code === 'dock-signal-erratic'))
         this.swarm.countException('erratic-signal', this.stays.of(other));
       else
-        this.swarm.fail(
-          'S8',
+        this.fail(
           `${host.name} was driving to ${id}, although ${other.name} was known to be on that pad`,
         );
     }

@@ -2,23 +2,13 @@
  * When the charging rules let a robot do without a pad. The liveness checks excuse only these
  * cases, and judge them by the true battery and program rather than by what the role says.
  */
-import type { BodyReport } from '../../src/roles/index.ts';
 import { USUAL_PACE } from '../../src/roles/index.ts';
 import { keepsLevel } from '../faults/servable.ts';
-import { robotBodyOf } from '../world/body.ts';
+import { AWAY, robotBodyOf } from '../world/body.ts';
 import { profileOf } from '../world/fleet.ts';
 import type { Host } from '../world/host.ts';
 import type { Swarm } from '../world/swarm.ts';
 import type { SwarmOptions } from '../world/swarm-options.ts';
-
-/** Asking the body for its real report would advance it, and so change the run. */
-const NO_REPORT: BodyReport = {
-  place: 'away',
-  batteryPercent: null,
-  charging: null,
-  fault: null,
-  alarm: null,
-};
 
 /** A heal lowers no battery at a pad. The result counts and excuses such a robot that needs no turn. */
 export function excuseCharged(swarm: Swarm, servable: readonly Host[]): (host: Host) => boolean {
@@ -39,7 +29,8 @@ export function hasChargingRules({ charging, schedule, jobs, fleet }: SwarmOptio
 
 /** The robot's program reports a job, which it may finish first. */
 export function isBusy(host: Host): boolean {
-  return robotBodyOf(host)?.jobs?.extend(NO_REPORT).activity === 'busy';
+  // Asking the body for its real report would advance it, and so change the run.
+  return robotBodyOf(host)?.jobs?.extend(AWAY).activity === 'busy';
 }
 
 /** The robot may withdraw a request: it has a job, or it did not need the pad. */

@@ -8,15 +8,14 @@ import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { serves } from '../faults/servable.ts';
 import type { Host } from '../world/host.ts';
 import type { Swarm } from '../world/swarm.ts';
-import type { Check } from './check.ts';
+import { Check } from './check.ts';
 import type { MutualExclusion } from './mutual-exclusion.ts';
 import { controllerDelayMs } from './resumption.ts';
 
-export class PadUtilization implements Check {
+export class PadUtilization extends Check {
   readonly guarantee = 'L3';
   /** The longest time that a wanted pad has been free. */
   worstMs = 0;
-  private readonly swarm: Swarm;
   private readonly exclusion: MutualExclusion;
   private servable: readonly Host[] = [];
   private extraMs = 0;
@@ -26,7 +25,7 @@ export class PadUtilization implements Check {
   private readonly sinceMs: number[] = [];
 
   constructor(swarm: Swarm, exclusion: MutualExclusion) {
-    this.swarm = swarm;
+    super(swarm);
     this.exclusion = exclusion;
   }
 
@@ -62,8 +61,7 @@ export class PadUtilization implements Check {
       const forMs = nowMs - (this.sinceMs[pad] ?? nowMs);
       this.worstMs = Math.max(this.worstMs, forMs);
       if (forMs > boundMs)
-        swarm.fail(
-          'L3',
+        this.fail(
           `${swarm.roster.pads[pad]!.id} stayed free for ${formatDuration(boundMs)} while a robot was waiting for it`,
         );
     }

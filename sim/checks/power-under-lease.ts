@@ -5,12 +5,10 @@
  *
  * The check watches the commands, because the relay obeys them even after the process has died.
  */
-import type { PadCommand, PadReport, Verb } from '../../src/roles/index.ts';
-import { WAKE_MS } from '../../src/roles/index.ts';
+import { type PadCommand, type PadReport, type Verb, WAKE_MS } from '../../src/roles/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import type { Host } from '../world/host.ts';
-import type { Swarm } from '../world/swarm.ts';
-import type { Check } from './check.ts';
+import { Check } from './check.ts';
 
 /** What the current incarnation of a controller knows and has commanded. */
 interface Known {
@@ -25,14 +23,9 @@ interface Known {
 /** Tolerance for rounding in sums of leases and times. */
 const ROUNDING_MS = 1e-3;
 
-export class PowerUnderLease implements Check {
+export class PowerUnderLease extends Check {
   readonly guarantee = 'S6';
-  private readonly swarm: Swarm;
   private readonly known = new Map<Host, Known>();
-
-  constructor(swarm: Swarm) {
-    this.swarm = swarm;
-  }
 
   onPadReport(host: Host, { fault }: PadReport): void {
     this.of(host).fault = fault;
@@ -55,14 +48,13 @@ export class PowerUnderLease implements Check {
       known.leased = true;
       const robot = this.swarm.memberAt(event.robot)?.name;
       if (known.fault !== null)
-        this.swarm.fail('S6', `${host.name} admitted ${robot} despite a fault: ${known.fault}`);
+        this.fail(`${host.name} admitted ${robot} despite a fault: ${known.fault}`);
     }
     if (event.event !== 'release') return;
     known.leased = false;
     const beyondMs = (known.untilMs ?? 0) - host.localMs();
     if (event.reason === 'lease-over' && beyondMs > ROUNDING_MS)
-      this.swarm.fail(
-        'S6',
+      this.fail(
         `${host.name} supplied power for ${beyondMs.toFixed(0)} ms after the lease expired`,
       );
     this.checkAfterStep(
@@ -78,12 +70,11 @@ export class PowerUnderLease implements Check {
     if (!command.on) return;
     const leaseMs = this.swarm.options.timing.leaseMs;
     const isWoken = command.untilMs <= known.wakeUntilMs + ROUNDING_MS;
-    if (!known.leased && !isWoken)
-      this.swarm.fail('S6', `${host.name} supplied power without a lease`);
+    if (!known.leased && !isWoken) this.fail(`${host.name} supplied power without a lease`);
     else if (known.fault !== null)
-      this.swarm.fail('S6', `${host.name} supplied power despite a fault: ${known.fault}`);
+      this.fail(`${host.name} supplied power despite a fault: ${known.fault}`);
     else if (command.untilMs > host.localMs() + leaseMs + ROUNDING_MS)
-      this.swarm.fail('S6', `${host.name} switched the power on for longer than one lease`);
+      this.fail(`${host.name} switched the power on for longer than one lease`);
   }
 
   onDown(host: Host): void {
@@ -95,18 +86,12 @@ export class PowerUnderLease implements Check {
     const known = this.of(host);
     this.swarm.schedule.after(0, () => {
       if (this.known.get(host) !== known || known.untilMs === null || !isViolated(known)) return;
-      this.swarm.fail('S6', `${host.name} ${what}`);
+      this.fail(`${host.name} ${what}`);
     });
   }
 
   private of(host: Host): Known {
-    const known = this.known.get(host) ?? {
-      leased: false,
-      wakeUntilMs: 0,
-      fault: null,
-      untilMs: null,
-    };
-    this.known.set(host, known);
-    return known;
+    const fresh: Known = { leased: false, wakeUntilMs: 0, fault: null, untilMs: null };
+    return this.known.getOrInsert(host, fresh);
   }
 }

@@ -12,8 +12,7 @@ import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { robotBodyOf } from '../world/body.ts';
 import type { Host } from '../world/host.ts';
 import type { FaultNote } from '../world/observer.ts';
-import type { Swarm } from '../world/swarm.ts';
-import type { Check } from './check.ts';
+import { Check } from './check.ts';
 import { servedWithinMs } from './eventual-admission.ts';
 import { isResponsive } from './mutual-exclusion.ts';
 import { excuseCharged } from './optional-charges.ts';
@@ -33,9 +32,8 @@ interface Visit {
   wasWanted: boolean;
 }
 
-export class RealCharges implements Check {
+export class RealCharges extends Check {
   readonly guarantee = 'L6';
-  private readonly swarm: Swarm;
   private uncharged = new Set<Host>();
   /** By robot: its consecutive hops. */
   private readonly hops = new Map<Host, number>();
@@ -52,10 +50,6 @@ export class RealCharges implements Check {
   private readonly endedPaused = new Set<Host>();
   /** Robots that were parked during this turn. The end of that calls them to work, as a job does. */
   private readonly parked = new Set<Host>();
-
-  constructor(swarm: Swarm) {
-    this.swarm = swarm;
-  }
 
   /** Every servable robot has been charged since the last heal. */
   get done(): boolean {
@@ -83,8 +77,7 @@ export class RealCharges implements Check {
       for (const host of uncharged) if (hasLeftCharged(host)) uncharged.delete(host);
       if (this.done) return;
       const names = [...uncharged].map(({ name }) => name).join(', ');
-      swarm.fail(
-        'L6',
+      this.fail(
         `robots still not charged ${formatDuration(boundMs)} after the faults ended: ${names}`,
       );
     });
@@ -96,14 +89,13 @@ export class RealCharges implements Check {
   }
 
   onReport(host: Host): void {
-    const { schedule } = this.swarm;
     const { onPad, batteryPercent, defects } = robotBodyOf(host)!;
     if (onPad !== null && batteryPercent! >= midpointOf(host.charging)) this.uncharged.delete(host);
     // A report has one alarm, and that of a lost gauge replaces the one for a pause.
     const isReported =
       defects.pause === 'paused' || (defects.pause === 'alarm' && !defects.gaugeLost);
     if (!isReported) this.pausedAtMs.delete(host);
-    else if (!this.pausedAtMs.has(host)) this.pausedAtMs.set(host, schedule.nowMs);
+    else this.pausedAtMs.getOrInsert(host, host.nowMs);
     if (this.misreads(host)) this.misled.add(host);
   }
 
@@ -134,8 +126,7 @@ export class RealCharges implements Check {
       this.requestedPads.set(host, event.pad);
     const hadPause = this.charging.has(host) ? this.isPaused(host) : this.endedPaused.has(host);
     if (event.event === 'alarm' && event.code === 'no-charge' && hadPause)
-      this.swarm.fail(
-        'L6',
+      this.fail(
         `${host.name} reported a pad problem while its own charging was paused: ${event.reason}`,
       );
     if (event.event === 'enter') this.leftPaused.delete(host);
@@ -186,15 +177,14 @@ export class RealCharges implements Check {
   }
 
   private checkDone(host: Host, wasPaused: boolean): void {
-    const { swarm, hops } = this;
+    const { hops } = this;
     const percent = robotBodyOf(host)!.batteryPercent!;
-    if (wasPaused)
-      swarm.fail('L6', `${host.name} treated a paused charge as complete at ${percent} %`);
+    if (wasPaused) this.fail(`${host.name} treated a paused charge as complete at ${percent} %`);
     const isHop = percent <= host.charging.requestBelow && !this.gaveWay(host);
     const count = isHop ? (hops.get(host) ?? 0) + 1 : 0;
     hops.set(host, count);
     if (count >= MAX_HOPS)
-      swarm.fail('L6', `${host.name} left the pad ${count} times in a row with a low battery`);
+      this.fail(`${host.name} left the pad ${count} times in a row with a low battery`);
   }
 
   /** The pause was reported for long enough that the role must know of it. */

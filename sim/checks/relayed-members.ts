@@ -5,18 +5,17 @@ import type { Verb } from '../../src/roles/index.ts';
 import type { Host } from '../world/host.ts';
 import type { Relayed } from '../world/observer.ts';
 import type { Swarm } from '../world/swarm.ts';
-import type { Check } from './check.ts';
+import { Check } from './check.ts';
 import { type Deliveries, SELF_INFLICTED } from './deliveries.ts';
 
-export class RelayedMembers implements Check {
+export class RelayedMembers extends Check {
   readonly guarantee = 'L8';
-  private readonly swarm: Swarm;
   private readonly deliveries: Deliveries;
   /** By station: when the radio last lost a frame between that member and the gateway. */
   private readonly lostAtMs: number[] = [];
 
   constructor(swarm: Swarm, deliveries: Deliveries) {
-    this.swarm = swarm;
+    super(swarm);
     this.deliveries = deliveries;
   }
 
@@ -29,8 +28,7 @@ export class RelayedMembers implements Check {
   onRelay(host: Host, news: Relayed): void {
     const { silenceMs } = this.swarm.gateway!.times;
     if (news.what === 'availability' && !news.online && this.calmMs(host) > silenceMs)
-      this.swarm.fail(
-        'L8',
+      this.fail(
         `the gateway heard nothing for ${formatDuration(silenceMs)} from ${host.name}, which is running and in range`,
       );
   }
@@ -38,7 +36,7 @@ export class RelayedMembers implements Check {
   onUnanswered(host: Host, verb: Verb, sinceMs: number): void {
     // After a restart, a member accepts no command until it has verified the gateway.
     if (this.calmMs(host) > host.nowMs - sinceMs + this.deliveries.newsMs)
-      this.swarm.fail('L8', `${host.name} is running and in range, but did not confirm ${verb}`);
+      this.fail(`${host.name} is running and in range, but did not confirm ${verb}`);
   }
 
   private calmMs(host: Host): number {

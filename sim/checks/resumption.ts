@@ -13,15 +13,14 @@ import { keepsLevel, needsControllers } from '../faults/servable.ts';
 import type { Host } from '../world/host.ts';
 import { isCharging } from '../world/outcomes.ts';
 import type { Swarm } from '../world/swarm.ts';
-import type { Check } from './check.ts';
+import { Check } from './check.ts';
 import { isBusy } from './optional-charges.ts';
 import { repeatGapMs } from './role-pauses.ts';
 
-export class Resumption implements Check {
+export class Resumption extends Check {
   readonly guarantee = 'L3';
   /** The longest time from a heal to the next admission. */
   worstMs = 0;
-  private readonly swarm: Swarm;
   private sinceMs: number | null = null;
   private extraMs = 0;
   private servable: readonly Host[] = [];
@@ -31,10 +30,6 @@ export class Resumption implements Check {
   private low = new Set<Host>();
   /** Robots that have been busy since the deadline began, and so need not have asked. */
   private readonly deferring = new Set<Host>();
-
-  constructor(swarm: Swarm) {
-    this.swarm = swarm;
-  }
 
   onHeal(servable: readonly Host[]): void {
     this.extraMs = controllerDelayMs(this.swarm, servable) + repeatGapMs(this.swarm);
@@ -82,8 +77,7 @@ export class Resumption implements Check {
       if (this.sinceMs !== sinceMs) return;
       const idle = this.servable.filter((host) => !this.deferring.has(host));
       if (!idle.every((host) => this.mayBeFull(host)))
-        return this.swarm.fail(
-          'L3',
+        return this.fail(
           `no robot was admitted within ${formatDuration(boundMs)} after the faults ended`,
         );
       if (idle.length > 0) this.swarm.countException('already-charged', this.servable);

@@ -18,20 +18,14 @@ import {
 } from '../../src/protocol/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import type { Host } from '../world/host.ts';
-import type { Swarm } from '../world/swarm.ts';
-import type { Check } from './check.ts';
+import { Check } from './check.ts';
 
-export class RosterAgreement implements Check {
+export class RosterAgreement extends Check {
   readonly guarantee = 'S7';
-  private readonly swarm: Swarm;
   /** By version: the histories that were announced as committed. Only a repair allows several. */
   private readonly made: History[][] = [];
   /** By version and change: the members that have agreed. */
   private readonly agreeing = new Map<string, Set<MemberIndex>>();
-
-  constructor(swarm: Swarm) {
-    this.swarm = swarm;
-  }
 
   onSay(host: Host, message: Message): void {
     if (message.kind === 'have' && hasAgreed(message)) this.noteAgreed(host);
@@ -49,8 +43,7 @@ export class RosterAgreement implements Check {
     this.made[version] = [...known, history];
     const rival = known.find((one) => !this.swarm.members.sides.areApart(one, history));
     if (rival)
-      this.swarm.fail(
-        'S7',
+      this.fail(
         `${host.name} announced ${text} as version ${version} of the member list, but that version is ${textOf(rival)}`,
       );
     else if (!message.forced) this.checkMajorities(host, version, change);
@@ -65,8 +58,7 @@ export class RosterAgreement implements Check {
     const version = host.history.length;
     const newest = this.swarm.members.version;
     if (version < newest - 1)
-      this.swarm.fail(
-        'S7',
+      this.fail(
         `${host.name} was admitted under version ${version} of the member list, although version ${newest} was already committed`,
       );
   }
@@ -77,8 +69,7 @@ export class RosterAgreement implements Check {
     if (!durable?.agreed) return;
     const version = (durable.changes?.length ?? 0) + 1;
     const key = `${version} ${JSON.stringify(durable.agreed.change)}`;
-    const agreeing = this.agreeing.get(key) ?? new Set();
-    this.agreeing.set(key, agreeing.add(host.index));
+    this.agreeing.getOrInsert(key, new Set()).add(host.index);
   }
 
   private checkMajorities(host: Host, version: number, change: RosterChange): void {
@@ -90,8 +81,7 @@ export class RosterAgreement implements Check {
     ] as const) {
       const roster = rosterAfter(first, host.history.slice(0, number));
       if (!isMajority(roster, agreed))
-        this.swarm.fail(
-          'S7',
+        this.fail(
           `${host.name} committed version ${version} of the member list without a majority of the members ${when} the change`,
         );
     }
@@ -106,8 +96,7 @@ export class RosterAgreement implements Check {
     const knows =
       version === newest - 1 && JSON.stringify(next) === JSON.stringify(versions[newest]!.change);
     if (version < newest && !knows)
-      this.swarm.fail(
-        'S7',
+      this.fail(
         `${host.name} became leader of epoch ${epoch} under version ${version} of the member list, although version ${newest} was already committed`,
       );
   }

@@ -16,8 +16,8 @@ import {
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import type { Host } from '../world/host.ts';
 import type { Swarm } from '../world/swarm.ts';
-import { type Check, formatFence } from './check.ts';
-import { FenceOrder } from './fence-order.ts';
+import { Check, formatFence } from './check.ts';
+import { FenceOrder } from './monotonic-fences.ts';
 import { type Grant, isKept, type Stays } from './stays.ts';
 
 /** The newest token epochs that an incarnation has mentioned, as a robot and as an acceptor. */
@@ -32,20 +32,19 @@ interface Entered {
   readonly grant: Grant;
 }
 
-export class SettledEpochs implements Check {
+export class SettledEpochs extends Check {
   readonly guarantee = 'S4';
-  private readonly swarm: Swarm;
-  private readonly entered: (Entered | null)[];
+  /** By pad. */
+  private readonly entered: (Entered | null)[] = [];
   private readonly stays: Stays;
   private hasMixedGuards = false;
-  /** By member and pad. */
-  private readonly spoken = new Map<number, Spoken>();
+  /** By member, then by pad. */
+  private readonly spoken: Spoken[][] = [];
   private readonly order = new FenceOrder();
 
   constructor(swarm: Swarm, stays: Stays) {
+    super(swarm);
     this.stays = stays;
-    this.swarm = swarm;
-    this.entered = swarm.roster.pads.map(() => null);
   }
 
   onStart(host: Host): void {
@@ -75,8 +74,7 @@ export class SettledEpochs implements Check {
     const last = isApart || isUnrelated ? null : before?.fence;
     // After an update, a robot continues the newest entry.
     if (last && compareFences(event.fence, last) < (event.resumed ? 0 : 1))
-      this.swarm.fail(
-        'S4',
+      this.fail(
         `${host.name} was admitted with fencing token ${formatFence(event.fence)} after ${formatFence(last)} had already been used`,
       );
     this.entered[event.pad] = entered;
@@ -98,7 +96,8 @@ export class SettledEpochs implements Check {
   }
 
   onSay(host: Host, message: Message): void {
-    if (this.isDockedRenewal(message)) return;
+    // The renewal of a docked lease.
+    if ((message.kind === 'enter' || message.kind === 'admit') && message.isDocked) return;
     switch (message.kind) {
       case 'request':
         this.note(host, message.pad, 'token', message.epoch);
@@ -119,13 +118,7 @@ export class SettledEpochs implements Check {
   }
 
   onDown(host: Host): void {
-    this.swarm.roster.pads.forEach((_, pad) => {
-      this.spoken.delete(this.keyOf(host, pad));
-    });
-  }
-
-  private isDockedRenewal(message: Message): boolean {
-    return (message.kind === 'enter' || message.kind === 'admit') && !!message.isDocked;
+    this.spoken[host.index] = [];
   }
 
   /**
@@ -139,21 +132,16 @@ export class SettledEpochs implements Check {
   ): void {
     const newest = this.note(host, pad, as, fence.epoch);
     if (fence.epoch < newest)
-      this.swarm.fail(
-        'S4',
+      this.fail(
         `${host.name} sent ${kind.toUpperCase()} with fencing token ${formatFence(fence)}, although it already knew of epoch ${newest}`,
       );
   }
 
   private note(host: Host, pad: number, as: keyof Spoken, epoch: number): number {
-    const key = this.keyOf(host, pad);
-    const spoken = this.spoken.get(key) ?? { token: 0, admission: 0 };
+    this.spoken[host.index] ??= [];
+    const spoken = this.spoken[host.index]![pad] ?? { token: 0, admission: 0 };
     spoken[as] = Math.max(spoken[as], epoch);
-    this.spoken.set(key, spoken);
+    this.spoken[host.index]![pad] = spoken;
     return spoken[as];
-  }
-
-  private keyOf(host: Host, pad: number): number {
-    return host.index * this.swarm.roster.pads.length + pad;
   }
 }

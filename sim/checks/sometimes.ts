@@ -4,6 +4,7 @@
  */
 import type { Message } from '../../src/protocol/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
+import { sumCounts } from '../world/counts.ts';
 import type { DownReason } from '../world/failure.ts';
 import type { Host } from '../world/host.ts';
 import type { Observer } from '../world/observer.ts';
@@ -56,22 +57,18 @@ export type SometimesCounts = Record<SometimesName, number>;
 const THAW_MS = 1000;
 
 export class Sometimes implements Observer {
-  private readonly counts = Object.fromEntries(
-    Object.keys(SOMETIMES).map((name) => [name, 0]),
-  ) as SometimesCounts;
+  private readonly counts = sumCounts(SOMETIMES, []);
   private readonly swarm: Swarm;
   /** By pad: the last holder of the token, and its incarnation. */
-  private readonly holders: ({ readonly host: Host; readonly incarnation: number } | null)[];
+  private readonly holders: { readonly host: Host; readonly incarnation: number }[] = [];
   private readonly minters = new Map<Host, number>();
   private readonly claims = new Map<number, Host>();
   private leader: Host | null = null;
-  private readonly tokens: string[];
+  private readonly tokens: string[] = [];
   private newestToken = 0;
 
   constructor(swarm: Swarm) {
     this.swarm = swarm;
-    this.holders = swarm.roster.pads.map(() => null);
-    this.tokens = swarm.roster.pads.map(() => '');
   }
 
   onEvent(host: Host, event: TraceEvent): void {
@@ -181,13 +178,8 @@ export class Sometimes implements Observer {
 
   private noteMint(host: Host, pad: number): void {
     const holder = this.holders[pad];
-    if (
-      holder &&
-      holder.host !== host &&
-      holder.host.alive &&
-      holder.host.incarnation === holder.incarnation
-    )
-      this.count('mint-beside-holder');
+    const isRunning = holder?.host.alive && holder.host.incarnation === holder.incarnation;
+    if (isRunning && holder.host !== host) this.count('mint-beside-holder');
     if (host.isRobot && this.minters.get(host) === host.incarnation) this.count('mint-again');
     this.minters.set(host, host.incarnation);
   }

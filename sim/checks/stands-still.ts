@@ -6,10 +6,8 @@ import type { BodyCommand, BodyReport, Verb } from '../../src/roles/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { robotBodyOf } from '../world/body.ts';
 import type { Host } from '../world/host.ts';
-import type { Swarm } from '../world/swarm.ts';
-import type { Check } from './check.ts';
-import { waitsForCorridor } from './corridors.ts';
-import { isResponsive } from './mutual-exclusion.ts';
+import { Check } from './check.ts';
+import { isResponsive, waitsForCorridor } from './mutual-exclusion.ts';
 
 /** What one incarnation has been told. */
 interface Knowledge {
@@ -28,14 +26,9 @@ const SETTLE_MARGIN = 2;
 /** A level has 21 minutes to rise, by the robot's clock, which may be fast. */
 const RISE_WITHIN_MS = 20 * 60_000;
 
-export class StandsStill implements Check {
+export class StandsStill extends Check {
   readonly guarantee = 'S9';
-  private readonly swarm: Swarm;
   private readonly known = new Map<Host, Knowledge>();
-
-  constructor(swarm: Swarm) {
-    this.swarm = swarm;
-  }
 
   private get settledMs(): number {
     return SETTLE_MARGIN * this.swarm.options.charging.settleMs!;
@@ -94,10 +87,7 @@ export class StandsStill implements Check {
     const hasLasted = (sinceMs: number): boolean =>
       host.nowMs > Math.max(sinceMs, host.awakeSinceMs) + settledMs;
     const fail = (cause: string): void =>
-      this.swarm.fail(
-        'S9',
-        `${host.name} was commanded to ${command ?? 'work'}, although ${cause}`,
-      );
+      this.fail(`${host.name} was commanded to ${command ?? 'work'}, although ${cause}`);
     // A robot that has started on a pad gets no command until it has its corridors.
     const works = command === null ? !waitsForCorridor(this.swarm, host, null) : command === 'work';
     if (works && hasLasted(parkedAtMs)) fail('it was parked');

@@ -30,7 +30,7 @@ export class StrandedRobots implements Observer {
   constructor(swarm: Swarm, deliveries: Deliveries) {
     this.swarm = swarm;
     this.deliveries = deliveries;
-    this.poll();
+    swarm.schedule.repeat(swarm.options.timing.beatMs, () => this.poll());
   }
 
   onDrive(host: Host, command: BodyCommand): void {
@@ -84,7 +84,6 @@ export class StrandedRobots implements Observer {
           swarm.fail(guarantee, `${what} for ${formatDuration(boundMs)}`);
       }
     }
-    swarm.schedule.after(timing.beatMs, () => this.poll());
   }
 
   private violationsOf(host: Host, pad: number): Violations {

@@ -161,7 +161,10 @@ export class FaultEffects {
       if (host.program?.isPaused) host.command('resume');
     }
     // A split swarm needs an operator first.
-    swarm.onHeal(swarm.members.isSplit ? [] : withoutLost(swarm, servableAfterHeal(swarm)));
+    swarm.notify(
+      'onHeal',
+      swarm.members.isSplit ? [] : withoutLost(swarm, servableAfterHeal(swarm)),
+    );
   }
 
   /** Declares the current faults permanent. Robots that can still be served now need a charge. */
@@ -172,7 +175,7 @@ export class FaultEffects {
       coverage.nearPads(() => servableDespiteFaults(swarm, !coverage.isLimited)),
     );
     for (const host of servable) setBattery(swarm, host);
-    this.swarm.onSettle(servable);
+    this.swarm.notify('onSettle', servable);
   }
 }
 

@@ -49,7 +49,7 @@ export class FaultInjector {
     if (kind.validate?.(event, this.scriptState) ?? null) return;
     this.injected.push(event);
     this.log?.(event);
-    this.swarm.onFault(noteOf(event));
+    this.swarm.notify('onFault', noteOf(event));
     kind.apply(event, this.effects);
   }
 }

@@ -30,7 +30,7 @@ export class Recording implements Observer {
     this.swarm = swarm;
     this.names = swarm.names;
     this.sink = sink;
-    this.emitBatteries();
+    swarm.schedule.repeat(BATTERY_BEATS * swarm.options.timing.beatMs, () => this.emitBatteries());
   }
 
   onEvent(host: Host, event: TraceEvent): void {
@@ -86,8 +86,6 @@ export class Recording implements Observer {
     for (const robot of this.swarm.robots)
       if (robot.body instanceof RobotBody)
         this.emit({ event: 'battery', robot: robot.name, percent: robot.body.batteryPercent });
-    const { beatMs } = this.swarm.options.timing;
-    this.swarm.schedule.after(BATTERY_BEATS * beatMs, () => this.emitBatteries());
   }
 
   private emit(event: WorldEvent, affected: readonly string[] = []): void {

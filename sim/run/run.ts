@@ -6,15 +6,22 @@
 import { sum } from '../../src/common/sum.ts';
 import { SOMETIMES, type SometimesCounts } from '../checks/sometimes.ts';
 import type { Scenario } from '../scenario/scenario.ts';
+import { sumByKey, sumCounts } from '../world/counts.ts';
 import { EXCEPTIONS, type ExceptionCounts } from '../world/exceptions.ts';
 import type { Failure } from '../world/failure.ts';
 import type { Observer } from '../world/observer.ts';
 import { type Outcomes, sumOutcomes } from '../world/outcomes.ts';
 import { Schedule } from '../world/schedule.ts';
 import type { Swarm } from '../world/swarm.ts';
-import { NO_WEAR, type Wear, wearOf, worstWear } from '../world/wear.ts';
-import type { RunOptions } from './zone.ts';
-import { makeZone, type Zone } from './zone.ts';
+import { makeZone, type RunOptions, type Zone } from './zone.ts';
+
+const DAY_MS = 24 * 3_600_000;
+
+/** How much the member that writes most, including its start, wears out its SD card. */
+interface Wear {
+  readonly flushesPerDay: number;
+  readonly bytesPerDay: number;
+}
 
 /** What is counted alike for a zone, a run and a campaign. */
 export interface RunCounts {
@@ -90,12 +97,16 @@ export class Run {
 }
 
 function resultOf({ swarm, tally, sometimes, checks, digest }: Zone): RunResult {
+  const daily = (count: 'flushes' | 'bytesWritten'): number => {
+    const most = Math.max(...swarm.processes.map(({ disk }) => disk[count]));
+    return Math.ceil((most * DAY_MS) / Math.max(1, swarm.schedule.nowMs));
+  };
   return {
     failure: swarm.failure,
     outcomes: swarm.outcomes.total,
     exceptions: sumCounts(EXCEPTIONS, [swarm.exceptions]),
     situations: sumCounts(EXCEPTIONS, [swarm.situations]),
-    disk: wearOf(swarm.processes, swarm.schedule.nowMs),
+    disk: { flushesPerDay: daily('flushes'), bytesPerDay: daily('bytesWritten') },
     simulatedMs: swarm.schedule.nowMs,
     entries: tally.entries,
     frames: Object.fromEntries(tally.frames),
@@ -124,6 +135,7 @@ export function combineResults(zones: readonly RunResult[]): RunResult {
 
 export function combineCounts(parts: readonly RunCounts[]): Required<RunCounts> {
   const all = <Key extends keyof RunCounts>(key: Key) => parts.map((part) => part[key]);
+  const worst = (key: keyof Wear): number => Math.max(0, ...all('disk').map((wear) => wear[key]));
   const situations = parts.map((part) => part.situations ?? part.exceptions);
   return {
     exceptions: sumCounts(EXCEPTIONS, all('exceptions')),
@@ -131,7 +143,7 @@ export function combineCounts(parts: readonly RunCounts[]): Required<RunCounts> 
     entries: sum(all('entries')),
     frames: sumByKey(all('frames')),
     entryFrames: sum(all('entryFrames')),
-    disk: worstWear([NO_WEAR, ...all('disk')]),
+    disk: { flushesPerDay: worst('flushesPerDay'), bytesPerDay: worst('bytesPerDay') },
     deliveries: sum(all('deliveries')),
     sometimes: sumCounts(SOMETIMES, all('sometimes')),
     transitions: sumByKey(all('transitions')),
@@ -178,25 +190,6 @@ export function runObserved<Watch extends Observer>(
   });
   made.advance();
   return { observer: observers[0]!, failure: made.failure };
-}
-
-export function sumByKey(all: readonly Readonly<Record<string, number>>[]): Record<string, number> {
-  const sums: Record<string, number> = {};
-  for (const counts of all)
-    for (const [key, count] of Object.entries(counts)) sums[key] = (sums[key] ?? 0) + count;
-  return sums;
-}
-
-/** Unlike `sumByKey`, it lists every name, also with a count of 0. */
-export function sumCounts<Name extends string>(
-  names: Readonly<Record<Name, unknown>>,
-  all: readonly Readonly<Record<string, number>>[],
-): Record<Name, number> {
-  const sums = sumByKey(all);
-  return Object.fromEntries(Object.keys(names).map((name) => [name, sums[name] ?? 0])) as Record<
-    Name,
-    number
-  >;
 }
 
 function joined(one: string, other: string): string {

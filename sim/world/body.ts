@@ -2,8 +2,15 @@
  * A simulated robot's body. It outlives the member's process, stays in place while the process is
  * down or frozen, may have defects, and stops when its battery is empty.
  */
-import type { BodyCommand, BodyReport, DockState, WayState } from '../../src/roles/index.ts';
-import { USUAL_PACE, VirtualBody, type VirtualBodyOptions } from '../../src/roles/index.ts';
+import {
+  type BodyCommand,
+  type BodyReport,
+  type DockState,
+  USUAL_PACE,
+  VirtualBody,
+  type VirtualBodyOptions,
+  type WayState,
+} from '../../src/roles/index.ts';
 import { type SimulatedBattery, type Supply, WEAK_SHARE } from './battery.ts';
 import { type Defects, distort, NO_DEFECTS } from './defects.ts';
 import type { JobProgram } from './jobs.ts';
@@ -71,6 +78,13 @@ const EPSILON_MS = 1e-6;
 const NEVER = Number.POSITIVE_INFINITY;
 const STOP: BodyCommand = { do: 'stop' };
 const WORK: BodyCommand = { do: 'work' };
+export const AWAY: BodyReport = {
+  place: 'away',
+  batteryPercent: null,
+  charging: null,
+  fault: null,
+  alarm: null,
+};
 
 export class RobotBody implements SimulatedBody {
   /** The next approach ends beside the pad. */
@@ -590,13 +604,7 @@ function isSame(one: BodyReport, other: BodyReport): boolean {
 
 /** A body that always wants the pad and charges instantly, to measure the protocol alone. */
 export function eagerBody(owner: BodyOwner, pauseMs: () => number): SimulatedBody {
-  const away: BodyReport = {
-    place: 'away',
-    batteryPercent: 10,
-    charging: null,
-    fault: null,
-    alarm: null,
-  };
+  const away: BodyReport = { ...AWAY, batteryPercent: 10 };
   let report = away;
   let moves = 0;
   const become = (next: Partial<BodyReport>, delayMs: number): void => {

@@ -17,7 +17,6 @@ import {
   type Standing,
 } from '../../src/protocol/index.ts';
 import type { Timeline } from '../../src/radio/timeline.ts';
-import type { TransmitQueue } from '../../src/radio/transmit.ts';
 import type { ChargingSettings, LevelOverrides } from '../../src/roles/charging/index.ts';
 import type {
   BodyReport,
@@ -34,22 +33,22 @@ import type {
 import { DiskWatch } from '../../src/runtime/disk-watch.ts';
 import { Driver } from '../../src/runtime/driver.ts';
 import { createRole, type Incarnation } from '../../src/runtime/incarnation.ts';
-import type { TraceEvent } from '../../src/runtime/trace.ts';
-import type { Crypto } from '../../src/wire/crypto.ts';
-import type { Frame, FrameCodec } from '../../src/wire/frame.ts';
+import type { Frame } from '../../src/wire/frame.ts';
 import { Link, type Received } from '../../src/wire/link.ts';
 import type { Supply } from './battery.ts';
-import { type BodyOwner, robotBodyOf, type SimulatedBody } from './body.ts';
+import { AWAY, type BodyOwner, robotBodyOf, type SimulatedBody } from './body.ts';
 import { DriftingClock } from './clock.ts';
+import { sumByKey } from './counts.ts';
 import { Disk, SavedState } from './disk.ts';
 import type { DownReason } from './failure.ts';
-import type { ProgramKind } from './fleet.ts';
+import type { FleetOptions, RobotProfile } from './fleet.ts';
 import { LocalTimer } from './local-timer.ts';
+import type { Network, TransmitPort } from './network.ts';
 import { MinimalProgram, type Program, type ProgramPorts } from './program.ts';
 import { RandomStream } from './random-stream.ts';
 import { withOldGuard } from './rosters.ts';
 import type { Schedule } from './schedule.ts';
-import { HostSlots, type SlotHost } from './slots.ts';
+import { HostSlots, type SlotEnvironment, type SlotHost } from './slots.ts';
 import { TrackedProgram } from './tracked-program.ts';
 
 /** Capacity of the receive buffer of a slow or frozen process. */
@@ -59,35 +58,41 @@ const LINGER_MS = 150;
 const LINGER_SLOTS = 4;
 
 const NO_CHANGES: History = [];
-const AWAY: BodyReport = {
-  place: 'away',
-  batteryPercent: null,
-  charging: null,
-  fault: null,
-  alarm: null,
-};
 
 export type Order = Omit<CommandInput, 'type' | 'ticket'>;
 
-/** The transmit queue in front of a member's radio module. */
-export type TransmitPort = Pick<TransmitQueue, 'send' | 'heard' | 'setReports' | 'wake'>;
+/** The callbacks of an `Observer` that a host causes. */
+export interface HostObserver {
+  /** A member has emitted a trace event. */
+  onEvent?(host: Host, event: TraceEvent): void;
+  /** A member's link has accepted a frame. */
+  onTake?(host: Host, frame: Frame): void;
+  /** A pad's process has received a sensor report. */
+  onPadReport?(host: Host, report: PadReport): void;
+  /** Only with corridors: a body's dock state at `pad` has changed. */
+  onPlace?(host: Host, dockState: DockState, pad: number): void;
+  /** An operator's command has reached a member. `moved` names the robot that a release concerns. */
+  onCommand?(host: Host, verb: Verb, pad?: number, moved?: string): void;
+  /** The member has replied that it has executed a command. */
+  onConfirmed?(host: Host, verb: Verb): void;
+  onStart?(host: Host): void;
+  onFreeze?(host: Host): void;
+  onThaw?(host: Host): void;
+}
 
 /** What a host needs from its swarm: the radio channel, the pads and the observers. */
-export interface HostEnvironment {
-  readonly seed: number;
-  readonly schedule: Schedule;
-  readonly crypto: Crypto;
-  readonly codec: FrameCodec;
-  readonly mtuBytes: number;
-  readonly options: {
+export interface HostEnvironment extends SlotEnvironment {
+  readonly network: Network;
+  /** By station. */
+  readonly profiles: ReadonlyMap<number, RobotProfile>;
+  readonly options: FleetOptions & {
     readonly version: string;
+    readonly charging: ChargingSettings;
     readonly speed: number;
     readonly diskMs: number;
     readonly traceFrames: boolean;
     /** Robots are identical and get their slots at run time. */
     readonly anonymous: boolean;
-    readonly minimalPrograms?: boolean | undefined;
-    readonly remembersPlace?: boolean | undefined;
   };
   /** Null if telemetry has a network, or there is none. */
   readonly gateway?: {
@@ -100,35 +105,26 @@ export interface HostEnvironment {
     levelsOf(host: Host): LevelOverrides | null;
     calendarOf(host: Host): Calendar | undefined;
   };
-  chargingOf(host: Host): ChargingSettings;
-  programOf(host: Host): ProgramKind | undefined;
+  notify<What extends keyof HostObserver>(
+    what: What,
+    ...args: Parameters<Required<HostObserver>[What]>
+  ): void;
   makeBody(host: Host): SimulatedBody;
   /** The queue that paces the member's frames on a shared radio; null if none is needed. */
   makeTransmitQueue(host: Host): TransmitPort | null;
   padReport(member: number): PadReport;
-  /** A pad's process has received a sensor report. */
-  onPadReport(host: Host, report: PadReport): void;
   onPadCommand(host: Host, command: PadCommand): void;
   onClock(host: Host): void;
-  onPlace(host: Host, dockState: DockState, pad: number): void;
   givesCharge(pad: number): boolean;
   supplyOf(pad: number): Supply;
   isBlocked(pad: number): boolean;
   /** Whether the body of a host other than `host` is on the contacts of a pad. */
   isTaken(pad: number, host: Host): boolean;
   transmit(host: Host, bytes: Uint8Array): void;
-  onEvent(host: Host, event: TraceEvent): void;
-  onTake(host: Host, frame: Frame): void;
-  onStart(host: Host): void;
   onDown(host: Host, reason: DownReason): void;
-  onFreeze(host: Host): void;
-  onThaw(host: Host): void;
   onEmpty(host: Host): void;
   onContacts(host: Host): void;
-  onCommand(host: Host, verb: Verb, pad?: number, moved?: string): void;
-  onConfirmed(host: Host, verb: Verb): void;
   onTransition(transition: string): void;
-  fail(guarantee: string, what: string): void;
 }
 
 export class Host implements BodyOwner, SlotHost {
@@ -170,7 +166,7 @@ export class Host implements BodyOwner, SlotHost {
   /** How often the disk was lost or possibly torn. */
   lostDisks = 0;
   /** Frames dropped by earlier incarnations, by reason. */
-  private readonly droppedBefore: Record<string, number> = {};
+  private droppedBefore: Record<string, number> = {};
   /** The transmit queue of this incarnation. */
   outlet: TransmitPort | null = null;
   private link: Link | null = null;
@@ -214,9 +210,10 @@ export class Host implements BodyOwner, SlotHost {
     return this.environment.schedule.nowMs;
   }
 
-  /** The robot's own charging settings, without the schedule. */
+  /** The robot's own charging settings, or the swarm's for a pad, without the schedule. */
   get charging(): ChargingSettings {
-    return this.environment.chargingOf(this);
+    const { profiles, options } = this.environment;
+    return profiles.get(this.station)?.charging ?? options.charging;
   }
 
   /** The roster changes that the process knows, or will know after its next start. */
@@ -343,8 +340,8 @@ export class Host implements BodyOwner, SlotHost {
     this.role = createRole(startRecord);
     this.link = new Link(environment.codec, index);
     this.driver = this.drive(this.role, this.link, startRecord);
-    environment.onStart(this);
-    if (startRecord.role === 'pad') environment.onPadReport(this, startRecord.report);
+    environment.notify('onStart', this);
+    if (startRecord.role === 'pad') environment.notify('onPadReport', this, startRecord.report);
     const offPad = this.isRobot && report.place === 'away';
     const levels = this.isRobot && environment.scheduleFeed?.levelsOf(this);
     const calendar = this.isRobot && environment.scheduleFeed?.calendarOf(this);
@@ -355,7 +352,7 @@ export class Host implements BodyOwner, SlotHost {
   private startProgram(durable: Durable): Program | null {
     const { schedule, clock, disk, incarnation, environment } = this;
     const { minimalPrograms, remembersPlace = false, speed } = environment.options;
-    const kind = environment.programOf(this);
+    const kind = environment.profiles.get(this.station)?.program;
     const body = robotBodyOf(this);
     if (!body || !(kind || minimalPrograms)) return null;
     const ports: ProgramPorts = {
@@ -396,7 +393,7 @@ export class Host implements BodyOwner, SlotHost {
         timer: this.timer,
         store: { save },
         radio: {
-          mtuBytes: environment.mtuBytes,
+          mtuBytes: environment.network.mtuBytes,
           send: (bytes) => this.transmit(bytes),
           close: async () => {},
         },
@@ -408,7 +405,7 @@ export class Host implements BodyOwner, SlotHost {
       },
       {
         onEvent: (event) => {
-          environment.onEvent(this, event);
+          environment.notify('onEvent', this, event);
           if (event.event === 'body') this.hasFault = event.phase === 'fault';
         },
         onReply: (ticket, error) => {
@@ -450,10 +447,8 @@ export class Host implements BodyOwner, SlotHost {
   private save(durable: Durable, incarnation: number): PromiseLike<void> {
     const { seed, options, crypto } = this.environment;
     this.saves += 1;
-    const takesMs = new RandomStream(seed, `save ${this.name} ${this.saves}`).between(
-      0,
-      options.diskMs,
-    );
+    const random = new RandomStream(seed, `save ${this.name} ${this.saves}`);
+    const takesMs = random.between(0, options.diskMs);
     const state = new SavedState(durable, crypto);
     return this.disk.saved(state, takesMs, (act) => this.act(incarnation, act));
   }
@@ -473,7 +468,7 @@ export class Host implements BodyOwner, SlotHost {
     if (message.kind === 'seat') this.slots?.hear(message);
     if (!this.link) return;
     const received = this.link.accept(frame);
-    if (received.type === 'message') this.environment.onTake(this, frame);
+    if (received.type === 'message') this.environment.notify('onTake', this, frame);
     this.driver?.take(received, bytes);
     this.environment.gateway?.hear(this, received);
   }
@@ -500,7 +495,7 @@ export class Host implements BodyOwner, SlotHost {
   }
 
   onPlace(dockState: DockState, pad: number): void {
-    this.environment.onPlace(this, dockState, pad);
+    this.environment.notify('onPlace', this, dockState, pad);
   }
 
   givesCharge(pad: number): boolean {
@@ -543,12 +538,12 @@ export class Host implements BodyOwner, SlotHost {
     const ticket = done && this.alive ? ++this.lastTicket : 0;
     if (ticket > 0)
       this.confirmations.set(ticket, (error) => {
-        if (error === null) this.environment.onConfirmed(this, verb);
+        if (error === null) this.environment.notify('onConfirmed', this, verb);
         done!(error);
       });
     const input: CommandInput = { type: 'command', ...order, ticket };
     this.act(this.incarnation, () => {
-      this.environment.onCommand(this, verb, pad, input.moved);
+      this.environment.notify('onCommand', this, verb, pad, input.moved);
       this.driver?.feed(input);
     });
   }
@@ -558,7 +553,7 @@ export class Host implements BodyOwner, SlotHost {
     const { environment } = this;
     const report = environment.padReport(this.index);
     this.act(this.incarnation, () => {
-      environment.onPadReport(this, report);
+      environment.notify('onPadReport', this, report);
       this.driver?.feed({ type: 'pad-body', report });
     });
   }
@@ -632,7 +627,7 @@ export class Host implements BodyOwner, SlotHost {
   crash(reason: DownReason, torn: boolean): void {
     if (!this.alive) return;
     this.alive = false;
-    if (this.driver) addCounts(this.droppedBefore, this.driver.counts.dropped);
+    this.droppedBefore = this.dropped();
     this.driver?.close();
     this.driver = null;
     this.role = null;
@@ -649,15 +644,13 @@ export class Host implements BodyOwner, SlotHost {
 
   /** Frames received and dropped since the run began, by reason. */
   dropped(): Record<string, number> {
-    const counts = { ...this.droppedBefore };
-    if (this.driver) addCounts(counts, this.driver.counts.dropped);
-    return counts;
+    return sumByKey([this.droppedBefore, this.driver?.counts.dropped ?? {}]);
   }
 
   freeze(): void {
     if (!this.alive || this.frozen) return;
     this.frozen = true;
-    this.environment.onFreeze(this);
+    this.environment.notify('onFreeze', this);
   }
 
   thaw(): void {
@@ -665,7 +658,7 @@ export class Host implements BodyOwner, SlotHost {
     this.frozen = false;
     this.awakeSinceMs = this.nowMs;
     this.thawedAtMs = this.nowMs;
-    this.environment.onThaw(this);
+    this.environment.notify('onThaw', this);
     const { inbox, incarnation } = this;
     this.inbox = null;
     for (const what of inbox ?? []) if (incarnation === this.incarnation && this.alive) what();
@@ -677,8 +670,4 @@ export class Host implements BodyOwner, SlotHost {
     this.timer.clockChanged();
     this.environment.onClock(this);
   }
-}
-
-function addCounts(to: Record<string, number>, from: Readonly<Record<string, number>>): void {
-  for (const [key, count] of Object.entries(from)) to[key] = (to[key] ?? 0) + count;
 }

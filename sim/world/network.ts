@@ -27,7 +27,8 @@ interface NetworkOptions {
   readonly onLost: (from: number, to: number | null, bytes: Uint8Array, reason: string) => void;
 }
 
-type Transmitter = Pick<TransmitQueue, 'send' | 'heard' | 'setReports' | 'wake'>;
+/** The transmit queue in front of a member's radio module. */
+export type TransmitPort = Pick<TransmitQueue, 'send' | 'heard' | 'setReports' | 'wake'>;
 
 type Pacing = Pick<TransmitOptions, 'fraction' | 'reportShare'>;
 
@@ -101,7 +102,7 @@ export class Network {
   }
 
   /** Creates a station's real transmit queue for the shared channel. Null if there is none. */
-  makeTransmitQueue(station: number, timeline: Timeline, pacing: Pacing): Transmitter | null {
+  makeTransmitQueue(station: number, timeline: Timeline, pacing: Pacing): TransmitPort | null {
     if (!this.shared) return null;
     const { air, profile } = this.shared;
     const queue = new TransmitQueue({
@@ -132,7 +133,7 @@ export class Network {
   }
 
   /** Sends on all links. The frame for the shared channel passes through `queue`, if given. */
-  send(from: number, bytes: Uint8Array, queue: Transmitter | null): void {
+  send(from: number, bytes: Uint8Array, queue: TransmitPort | null): void {
     for (const air of this.airs) {
       if (queue && air === this.shared?.air) queue.send(bytes);
       else air.send(from, bytes);

@@ -1,14 +1,16 @@
 /** Counts the outcomes of a run: dockings, completed and interrupted charges, empty batteries. */
 
+import { sum } from '../../src/common/sum.ts';
 import { isCorridor, type Roster } from '../../src/protocol/index.ts';
 import type { BodyCommand, MemberStatus } from '../../src/roles/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { robotBodyOf } from './body.ts';
 import type { ClosedFigures, ClosedTime } from './closed-time.ts';
+import { sumByKey } from './counts.ts';
 import type { DownReason } from './failure.ts';
 import type { FalseSignals } from './false-signals.ts';
 import type { Host } from './host.ts';
-import type { Interruption, Observer } from './observer.ts';
+import type { Interruption, Notify, Observer } from './observer.ts';
 
 const SEEKING = new Set<MemberStatus['phase'] | undefined>([
   'requesting',
@@ -39,26 +41,18 @@ export interface Outcomes extends ClosedFigures {
 }
 
 export function sumOutcomes(all: readonly Outcomes[]): Outcomes {
-  const sum = (of: (one: Outcomes) => number): number =>
-    all.reduce((total, one) => total + of(one), 0);
-  const causes = new Set(all.flatMap((one) => Object.keys(one.interruptions) as Interruption[]));
+  const totals = <Key extends Exclude<keyof Outcomes, 'interruptions'>>(...keys: Key[]) =>
+    Object.fromEntries(keys.map((key) => [key, sum(all.map((one) => one[key] ?? 0))])) as Record<
+      Key,
+      number
+    >;
+  const causes = Object.entries(sumByKey(all.map(({ interruptions }) => interruptions)));
   return {
-    dockings: sum((one) => one.dockings),
-    chargesCompleted: sum((one) => one.chargesCompleted),
-    chargesInterrupted: sum((one) => one.chargesInterrupted),
-    ranEmpty: sum((one) => one.ranEmpty),
-    ...(all.some((one) => 'avoidablyEmpty' in one) && {
-      avoidablyEmpty: sum((one) => one.avoidablyEmpty ?? 0),
-    }),
-    falseReady: sum((one) => one.falseReady),
-    falseAlarms: sum((one) => one.falseAlarms),
-    sentToOccupiedPad: sum((one) => one.sentToOccupiedPad ?? 0),
-    personNeeded: sum((one) => one.personNeeded ?? 0),
-    closedPadMs: sum((one) => one.closedPadMs ?? 0),
+    ...totals('dockings', 'chargesCompleted', 'chargesInterrupted', 'ranEmpty'),
+    ...(all.some((one) => 'avoidablyEmpty' in one) && totals('avoidablyEmpty')),
+    ...totals('falseReady', 'falseAlarms', 'sentToOccupiedPad', 'personNeeded', 'closedPadMs'),
     longestClosedPadMs: Math.max(0, ...all.map((one) => one.longestClosedPadMs ?? 0)),
-    interruptions: Object.fromEntries(
-      [...causes].sort().map((cause) => [cause, sum((one) => one.interruptions[cause] ?? 0)]),
-    ),
+    interruptions: Object.fromEntries(causes.sort(([a], [b]) => (a < b ? -1 : 1))),
   };
 }
 
@@ -69,7 +63,7 @@ interface CountedSwarm {
   readonly signals: FalseSignals;
   readonly closedTime: ClosedTime;
   robotsInTheWay(pad: number, sent: Host): readonly Host[];
-  onChargeEnd(host: Host, cause: Interruption | null): void;
+  readonly notify: Notify;
 }
 
 /** A charge with a realistic battery is complete within this many points of its goal. */
@@ -195,7 +189,7 @@ export class OutcomeCounter implements Observer {
         : (given ?? (isMisjudged ? 'misjudged' : null));
     if (cause === null) this.chargesCompleted += 1;
     else this.interruptions[cause] = (this.interruptions[cause] ?? 0) + 1;
-    this.swarm.onChargeEnd(host, cause);
+    this.swarm.notify('onChargeEnd', host, cause);
   }
 
   /** Another robot wants a pad, or the program has a job for which the battery is charged. */

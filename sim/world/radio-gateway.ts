@@ -18,7 +18,7 @@ import type { DropReason, Frame } from '../../src/wire/frame.ts';
 import type { Received } from '../../src/wire/link.ts';
 import type { ServiceFrame } from '../../src/wire/service-frames.ts';
 import type { Host, Order } from './host.ts';
-import type { Observer, ObserverIndex, Relayed } from './observer.ts';
+import type { Notify, Observer } from './observer.ts';
 import type { SwarmOptions } from './swarm-options.ts';
 
 /** Only its length matters, which must not differ between a run and its traced repetition. */
@@ -28,6 +28,7 @@ const SILENT = { info() {}, warn() {} };
 interface Swarm {
   readonly options: SwarmOptions;
   readonly roster: Roster;
+  readonly notify: Notify;
   hostOf(name: string): Host | null;
   padIndexOf(id: string): number;
   openSealed(bytes: Uint8Array): Frame | DropReason;
@@ -44,16 +45,14 @@ export class RadioGateway implements Observer {
   readonly host: Host;
   readonly times: ReturnType<typeof reportTimes>;
   private readonly swarm: Swarm;
-  private readonly observers: ObserverIndex;
   private readonly processes = new Map<Host, Process>();
   private readonly online = new Set<Host>();
   /** The commands whose reply the operator is waiting for. */
   private readonly awaited = new Set<string>();
 
-  constructor(swarm: Swarm, host: Host, observers: ObserverIndex) {
+  constructor(swarm: Swarm, host: Host) {
     this.swarm = swarm;
     this.host = host;
-    this.observers = observers;
     this.times = reportTimes(swarm.options.radio as SharedProfile, memberCount(swarm.roster));
   }
 
@@ -115,8 +114,7 @@ export class RadioGateway implements Observer {
     if (received.type === 'message' && received.proven) telemetry?.onHeard?.(received.from);
     if (received.type === 'aside') {
       const { frame, aside } = received;
-      for (const observer of this.observers.of('onServiceTake'))
-        observer.onServiceTake(host, frame);
+      this.swarm.notify('onServiceTake', host, frame);
       telemetry?.onServiceFrame?.(frame.source, aside, frame.boot);
     }
     telemetry?.onChange?.();
@@ -136,8 +134,7 @@ export class RadioGateway implements Observer {
       this.awaited.delete(name);
       if (hasReplied) done(outcome.status === 'ok' ? null : outcome.error);
       else if (!this.processes.get(host)?.running.has(verb))
-        for (const observer of this.observers.of('onUnanswered'))
-          observer.onUnanswered(host, verb, sinceMs);
+        this.swarm.notify('onUnanswered', host, verb, sinceMs);
     });
     return true;
   }
@@ -151,7 +148,7 @@ export class RadioGateway implements Observer {
     const bytes = host.driver?.sealServiceFrame(serviceFrame) ?? null;
     if (bytes === null) return null;
     const frame = this.swarm.openSealed(bytes) as Frame;
-    for (const observer of this.observers.of('onServiceSay')) observer.onServiceSay(host, frame);
+    this.swarm.notify('onServiceSay', host, frame);
     return bytes;
   }
 
@@ -159,8 +156,8 @@ export class RadioGateway implements Observer {
     this.setOnline(host, true);
     return {
       state: (state: object) =>
-        this.relay(host, { what: 'state', payload: { ...state, ...moment?.() } }),
-      event: (payload: object) => this.relay(host, { what: 'event', payload }),
+        this.swarm.notify('onRelay', host, { what: 'state', payload: { ...state, ...moment?.() } }),
+      event: (payload: object) => this.swarm.notify('onRelay', host, { what: 'event', payload }),
       close: () => void this.setOnline(host, false),
     };
   }
@@ -168,10 +165,6 @@ export class RadioGateway implements Observer {
   private setOnline(host: Host, online: boolean): void {
     if (online) this.online.add(host);
     else this.online.delete(host);
-    this.relay(host, { what: 'availability', online });
-  }
-
-  private relay(host: Host, news: Relayed): void {
-    for (const observer of this.observers.of('onRelay')) observer.onRelay(host, news);
+    this.swarm.notify('onRelay', host, { what: 'availability', online });
   }
 }

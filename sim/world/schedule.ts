@@ -45,6 +45,12 @@ export class Schedule implements Timeline {
     this.at(this.nowMs + delayMs, action);
   }
 
+  /** Runs `action` now, and then at every interval. */
+  repeat(everyMs: number, action: () => void): void {
+    action();
+    this.after(everyMs, () => this.repeat(everyMs, action));
+  }
+
   /** Runs all events up to `untilMs`, or until `stop` returns true. Throws if time is stuck. */
   run(untilMs: number, stop: () => boolean = () => false): void {
     while (this.runNext(untilMs, stop));

@@ -32,7 +32,7 @@ export interface SlotHost {
 }
 
 /** The parts of the swarm that slot allocation uses. */
-interface SlotEnvironment {
+export interface SlotEnvironment {
   readonly seed: number;
   readonly schedule: Schedule;
   readonly crypto: Crypto;

@@ -20,9 +20,7 @@ import {
 } from '../../src/protocol/index.ts';
 import { withDockedLease } from '../../src/radio/timing.ts';
 import { reportShareOf } from '../../src/radio/transmit.ts';
-import type { ChargingSettings } from '../../src/roles/charging/index.ts';
-import type { DockState, PadCommand, PadReport, Verb } from '../../src/roles/index.ts';
-import type { TraceEvent } from '../../src/runtime/trace.ts';
+import type { PadCommand, PadReport } from '../../src/roles/index.ts';
 import type { Crypto } from '../../src/wire/crypto.ts';
 import type { DropReason, Frame, FrameCodec } from '../../src/wire/frame.ts';
 import { isServiceFrame } from '../../src/wire/service-frames.ts';
@@ -35,12 +33,12 @@ import { ClosedTime } from './closed-time.ts';
 import type { ExceptionName } from './exceptions.ts';
 import type { DownReason, Failure } from './failure.ts';
 import { FalseSignals } from './false-signals.ts';
-import { type ProgramKind, profileOf, type RobotProfile } from './fleet.ts';
+import { profileOf, type RobotProfile } from './fleet.ts';
 import { FrameCache } from './frames.ts';
-import { Host, type HostEnvironment, type TransmitPort } from './host.ts';
+import { Host, type HostEnvironment } from './host.ts';
 import { Membership } from './membership.ts';
-import { Network } from './network.ts';
-import { type FaultNote, type Interruption, type Observer, ObserverIndex } from './observer.ts';
+import { Network, type TransmitPort } from './network.ts';
+import { notifierOf, type Observer } from './observer.ts';
 import { OutcomeCounter } from './outcomes.ts';
 import { bodyOptionsOf, undockMsOf, withMeasuredBattery, withSettleTime } from './pace.ts';
 import { RadioGateway } from './radio-gateway.ts';
@@ -79,6 +77,7 @@ export class Swarm implements HostEnvironment {
   readonly closedTime = new ClosedTime(this);
   readonly outcomes = new OutcomeCounter(this);
   readonly observers: Observer[] = [];
+  readonly notify = notifierOf(this.observers);
   /** Frames delivered to a member, accepted or not. */
   deliveries = 0;
   /** The first violation or crash; null if there is none. */
@@ -93,14 +92,13 @@ export class Swarm implements HostEnvironment {
   private readonly frames: FrameCache;
   /** By number of pads: a member whose swarm file lacks an added pad decodes frames differently. */
   private readonly frameCaches: FrameCache[] = [];
-  private readonly observerIndex = new ObserverIndex(this.observers);
   /** By situation: the exceptions that it has needed. */
   private readonly excused = new WeakMap<object, readonly ExceptionName[]>();
   private readonly contacts: boolean[];
   /** Only pads with a controller have a relay. */
   private readonly relays: readonly (PadRelay | null)[];
   /** By station. */
-  private readonly profiles: ReadonlyMap<number, RobotProfile>;
+  readonly profiles: ReadonlyMap<number, RobotProfile>;
   /** Why a pad is not safe to use, by pad. */
   private readonly padFaults: (string | null)[];
   /** By pad. */
@@ -178,14 +176,12 @@ export class Swarm implements HostEnvironment {
     });
     this.air = this.network.airs[0]!;
     const gateway = this.hostOf(options.gateway ?? '');
-    this.gateway = gateway && new RadioGateway(this, gateway, this.observerIndex);
+    this.gateway = gateway && new RadioGateway(this, gateway);
     if (this.gateway) this.observers.push(this.gateway);
   }
 
   private framesFor(roster: Roster): FrameCache {
-    const frames = this.frameCaches[roster.pads.length];
-    if (frames) return frames;
-    const made = new FrameCache({
+    this.frameCaches[roster.pads.length] ??= new FrameCache({
       crypto: this.crypto,
       swarmKey: new Uint8Array(32).fill(7),
       keyId: 1,
@@ -193,16 +189,11 @@ export class Swarm implements HostEnvironment {
       zone: this.options.zone,
       roster,
     });
-    this.frameCaches[roster.pads.length] = made;
-    return made;
+    return this.frameCaches[roster.pads.length]!;
   }
 
   get seed(): number {
     return this.options.seed;
-  }
-
-  get mtuBytes(): number {
-    return this.network.mtuBytes;
   }
 
   get names(): readonly string[] {
@@ -254,9 +245,7 @@ export class Swarm implements HostEnvironment {
       return;
     }
     const { message } = frame;
-    if (!isServiceFrame(message))
-      for (const observer of this.observerIndex.of('onSay'))
-        observer.onSay(host, message, frame, bytes);
+    if (!isServiceFrame(message)) this.notify('onSay', host, message, frame, bytes);
     this.network.send(host.station, bytes, host.outlet);
   }
 
@@ -292,18 +281,7 @@ export class Swarm implements HostEnvironment {
   }
 
   private reportLost(from: number, to: number | null, bytes: Uint8Array, reason: string): void {
-    if (to === this.replayStation) return;
-    for (const observer of this.observerIndex.of('onLost'))
-      observer.onLost(from, to, bytes, reason);
-  }
-
-  /** A robot's own charging settings, or the swarm's for a pad. */
-  chargingOf(host: Host): ChargingSettings {
-    return this.profiles.get(host.station)?.charging ?? this.options.charging;
-  }
-
-  programOf(host: Host): ProgramKind | undefined {
-    return this.profiles.get(host.station)?.program;
+    if (to !== this.replayStation) this.notify('onLost', from, to, bytes, reason);
   }
 
   makeBody(host: Host): SimulatedBody {
@@ -317,15 +295,9 @@ export class Swarm implements HostEnvironment {
       hasLane: true,
     };
     return new RobotBody(host, model, {
-      onDrive: (command) => {
-        for (const observer of this.observerIndex.of('onDrive')) observer.onDrive(host, command);
-      },
-      onMove: () => {
-        for (const observer of this.observerIndex.of('onMove')) observer.onMove(host);
-      },
-      onReport: (report) => {
-        for (const observer of this.observerIndex.of('onReport')) observer.onReport(host, report);
-      },
+      onDrive: (command) => this.notify('onDrive', host, command),
+      onMove: () => this.notify('onMove', host),
+      onReport: (report) => this.notify('onReport', host, report),
     });
   }
 
@@ -415,22 +387,12 @@ export class Swarm implements HostEnvironment {
     return this.robots.filter((robot) => robot !== except && this.isInTheWay(robot, pad));
   }
 
-  onPlace(host: Host, dockState: DockState, pad: number): void {
-    for (const observer of this.observerIndex.of('onPlace')) observer.onPlace(host, dockState, pad);
-  }
-
   private onPower(pad: number, closed?: boolean): void {
-    for (const { body } of this.robots)
-      if (body instanceof RobotBody && body.onPad === pad) body.setPower(closed);
-  }
-
-  onPadReport(host: Host, report: PadReport): void {
-    for (const observer of this.observerIndex.of('onPadReport')) observer.onPadReport(host, report);
+    for (const body of this.robots.map(robotBodyOf)) if (body?.onPad === pad) body.setPower(closed);
   }
 
   onPadCommand(host: Host, command: PadCommand): void {
-    for (const observer of this.observerIndex.of('onPadCommand'))
-      observer.onPadCommand(host, command);
+    this.notify('onPadCommand', host, command);
     this.relays[padOf(this.roster, host.index)!]?.command(command);
   }
 
@@ -443,8 +405,8 @@ export class Swarm implements HostEnvironment {
   onContacts(host: Host): void {
     if (host.body?.onPad != null) {
       this.checkFit(host, host.body.onPad);
-      for (const observer of this.observerIndex.of('onDock')) observer.onDock(host);
-    } else for (const observer of this.observerIndex.of('onUndock')) observer.onUndock(host);
+      this.notify('onDock', host);
+    } else this.notify('onUndock', host);
     this.senseContacts();
   }
 
@@ -476,63 +438,18 @@ export class Swarm implements HostEnvironment {
     this.schedule.after(afterMs, () => {
       if (host.alive || host.incarnation !== incarnation) return;
       const { rescuePercent = host.charging.chargeTo } = this.options;
-      if (host.body instanceof RobotBody) host.body.carryAway(rescuePercent);
+      robotBodyOf(host)?.carryAway(rescuePercent);
       host.start();
     });
-  }
-
-  onEvent(host: Host, event: TraceEvent): void {
-    for (const observer of this.observerIndex.of('onEvent')) observer.onEvent(host, event);
-  }
-
-  onChargeEnd(host: Host, cause: Interruption | null): void {
-    for (const observer of this.observerIndex.of('onChargeEnd')) observer.onChargeEnd(host, cause);
   }
 
   onTransition(transition: string): void {
     this.transitions[transition] = (this.transitions[transition] ?? 0) + 1;
   }
 
-  onCommand(host: Host, verb: Verb, pad?: number, moved?: string): void {
-    for (const observer of this.observerIndex.of('onCommand'))
-      observer.onCommand(host, verb, pad, moved);
-  }
-
-  onConfirmed(host: Host, verb: Verb): void {
-    for (const observer of this.observerIndex.of('onConfirmed')) observer.onConfirmed(host, verb);
-  }
-
-  onTake(host: Host, frame: Frame): void {
-    for (const observer of this.observerIndex.of('onTake')) observer.onTake(host, frame);
-  }
-
-  onStart(host: Host): void {
-    for (const observer of this.observerIndex.of('onStart')) observer.onStart(host);
-  }
-
   onDown(host: Host, reason: DownReason): void {
     this.network.stationDown(host.station);
-    for (const observer of this.observerIndex.of('onDown')) observer.onDown(host, reason);
-  }
-
-  onFreeze(host: Host): void {
-    for (const observer of this.observerIndex.of('onFreeze')) observer.onFreeze(host);
-  }
-
-  onThaw(host: Host): void {
-    for (const observer of this.observerIndex.of('onThaw')) observer.onThaw(host);
-  }
-
-  onFault(note: FaultNote): void {
-    for (const observer of this.observerIndex.of('onFault')) observer.onFault(note);
-  }
-
-  onHeal(servable: readonly Host[]): void {
-    for (const observer of this.observerIndex.of('onHeal')) observer.onHeal(servable);
-  }
-
-  onSettle(servable: readonly Host[]): void {
-    for (const observer of this.observerIndex.of('onSettle')) observer.onSettle(servable);
+    this.notify('onDown', host, reason);
   }
 
   /** Retries have the same `situation`, such as the stay of the robot that is in the way. */

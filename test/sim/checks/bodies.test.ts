@@ -71,7 +71,7 @@ describe('S1, at the contacts of a pad', () => {
 
 describe('S1, after a restart', () => {
   const free = (scene: Scene, counter: number) =>
-    scene.stage.swarm.onEvent(scene.pad, {
+    scene.stage.swarm.notify('onEvent', scene.pad, {
       event: 'release',
       pad: 0,
       fence: at(counter),

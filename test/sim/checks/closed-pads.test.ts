@@ -9,7 +9,7 @@ test.each([
   const scene = new Scene();
   const { pad, stage } = scene;
   stage.run(100);
-  stage.swarm.onEvent(pad, { event: 'service', pad: 0, service: 'held' });
+  stage.swarm.notify('onEvent', pad, { event: 'service', pad: 0, service: 'held' });
   const entry = { pad: 0, robot: 0, fence: at(1), attempt: 1 };
   scene.say(pad, { kind: 'refuse', ...entry, reason: 'held', highest: at(1), waitMs: 0 });
   pad.crash('fault', false);

@@ -20,13 +20,13 @@ class Powered extends Scene {
   }
 
   report(fault: string | null): this {
-    this.stage.swarm.onPadReport(this.pad, { contact: true, fault, alarm: null });
+    this.stage.swarm.notify('onPadReport', this.pad, { contact: true, fault, alarm: null });
     return this;
   }
 
   release(reason: ReleaseReason = 'released'): this {
     const event = { event: 'release', pad: 0, fence: at(1), robot: 0, reason } as const;
-    this.stage.swarm.onEvent(this.pad, event);
+    this.stage.swarm.notify('onEvent', this.pad, event);
     return this;
   }
 

@@ -14,7 +14,7 @@ describe('L1 and L3, after a heal', () => {
     const scene = new Scene();
     const { swarm, run } = scene.stage;
     run(2000);
-    swarm.onHeal(scene.robots);
+    swarm.notify('onHeal', scene.robots);
     const resumeMs = resumesWithinMs(swarm.options.timing, robots);
     return { scene, resumeMs, serveMs: servedWithinMs(swarm) };
   }
@@ -62,7 +62,7 @@ describe('L1 and L3, after a heal', () => {
     const { scene, serveMs } = healed();
     scene.stage.checks.served.interrupt();
     scene.stage.checks.resumption.interrupt();
-    scene.stage.swarm.onHeal([]);
+    scene.stage.swarm.notify('onHeal', []);
     scene.stage.run(serveMs + 1);
     expect(scene.broken).toBeNull();
   });
@@ -71,7 +71,7 @@ describe('L1 and L3, after a heal', () => {
     const { scene, resumeMs } = healed();
     scene.stage.run(resumeMs - 10);
     scene.stage.checks.resumption.interrupt();
-    scene.stage.swarm.onHeal(scene.robots);
+    scene.stage.swarm.notify('onHeal', scene.robots);
     scene.stage.run(resumeMs - 10);
     expect(scene.broken).toBeNull();
     scene.stage.run(11);
@@ -88,7 +88,7 @@ describe('L1, in a run without faults', () => {
     const { served } = installChecks(swarm, { clocksWithinBound: true, undisturbed });
     run(2000);
     const request = { pad: 0, epoch: 50, number: [1, 1], urgency: 1 } as const;
-    swarm.onEvent(scene.robot(2), { event: 'request', ...request });
+    swarm.notify('onEvent', scene.robot(2), { event: 'request', ...request });
     return { scene, served, serveMs: servedWithinMs(swarm) };
   }
 

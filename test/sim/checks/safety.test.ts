@@ -26,7 +26,7 @@ describe('S1, one belief at a time', () => {
     expect(scene.broken).toBeNull();
     const untilMs = scene.robot(1).localMs() + 100;
     const renewal = { event: 'renew', pad: 0, fence: at(1), untilMs } as const;
-    scene.stage.swarm.onEvent(scene.robot(1), renewal);
+    scene.stage.swarm.notify('onEvent', scene.robot(1), renewal);
     expect(scene.broken).toBe('S1');
   });
 
@@ -50,7 +50,7 @@ describe('S1, one belief at a time', () => {
     scene.enter(1, at(1));
     const untilMs = scene.robot(2).localMs() + 1000;
     const other = { event: 'enter', pad: 1, fence: at(1), untilMs } as const;
-    scene.stage.swarm.onEvent(scene.robot(2), other);
+    scene.stage.swarm.notify('onEvent', scene.robot(2), other);
     expect(scene.broken).toBeNull();
   });
 
@@ -62,20 +62,24 @@ describe('S1, one belief at a time', () => {
     scene.enter(2, at(2));
     expect(scene.broken).toBeNull();
     for (const number of [1, 2])
-      swarm.onEvent(scene.robot(number), { event: 'leader', leader: number - 1, epoch: 50 });
+      swarm.notify('onEvent', scene.robot(number), {
+        event: 'leader',
+        leader: number - 1,
+        epoch: 50,
+      });
     expect(scene.broken).toBe('S2');
   });
 });
 
 describe('S2', () => {
   const lead = (scene: Scene, number: number, epoch: number) =>
-    scene.stage.swarm.onEvent(scene.robot(number), {
+    scene.stage.swarm.notify('onEvent', scene.robot(number), {
       event: 'leader',
       leader: number - 1,
       epoch,
     });
   const mint = (scene: Scene, number: number, fence: Fence, pad = 0) =>
-    scene.stage.swarm.onEvent(scene.robot(number), {
+    scene.stage.swarm.notify('onEvent', scene.robot(number), {
       event: 'mint',
       pad,
       fence,
@@ -101,7 +105,7 @@ describe('S2', () => {
     lead(scene, 1, 50);
     lead(scene, 2, 51);
     // Heard by another, and not claimed by it.
-    scene.stage.swarm.onEvent(scene.robot(3), { event: 'leader', leader: 1, epoch: 50 });
+    scene.stage.swarm.notify('onEvent', scene.robot(3), { event: 'leader', leader: 1, epoch: 50 });
     mint(scene, 1, at(1));
     mint(scene, 1, at(1), 1);
     mint(scene, 2, at(1, 51));
@@ -139,7 +143,7 @@ describe('S3', () => {
   test('applies to each acceptor separately', () => {
     const scene = new Scene({ guard: 'robots' });
     for (const host of scene.robots)
-      scene.stage.swarm.onEvent(host, { event: 'admit', pad: 0, fence: at(1), robot: 0 });
+      scene.stage.swarm.notify('onEvent', host, { event: 'admit', pad: 0, fence: at(1), robot: 0 });
     expect(scene.broken).toBeNull();
   });
 });

@@ -68,12 +68,12 @@ export class Scene {
   enter(number: number, fence: Fence, forMs: number = 1000): void {
     const host = this.robot(number);
     const untilMs = host.localMs() + forMs;
-    this.stage.swarm.onEvent(host, { event: 'enter', pad: 0, fence, untilMs });
+    this.stage.swarm.notify('onEvent', host, { event: 'enter', pad: 0, fence, untilMs });
   }
 
   exit(number: number, fence: Fence): void {
     const { swarm } = this.stage;
-    swarm.onEvent(this.robot(number), { event: 'exit', pad: 0, fence, reason: 'done' });
+    swarm.notify('onEvent', this.robot(number), { event: 'exit', pad: 0, fence, reason: 'done' });
   }
 
   visit(number: number, fence: Fence): void {
@@ -85,11 +85,11 @@ export class Scene {
     const [index, ...others] = [to, ...queue].map((number) => number - 1);
     const from = this.robot(4);
     const event = { event: 'token', pad: 0, fence, to: index!, queue: others } as const;
-    this.stage.swarm.onEvent(from, event);
+    this.stage.swarm.notify('onEvent', from, event);
   }
 
   admit(fence: Fence): void {
-    this.stage.swarm.onEvent(this.pad, { event: 'admit', pad: 0, fence, robot: 0 });
+    this.stage.swarm.notify('onEvent', this.pad, { event: 'admit', pad: 0, fence, robot: 0 });
   }
 
   /** Somebody hears of the admission. */
