@@ -2,12 +2,13 @@
 
 import { formatDuration } from '../../src/common/format.ts';
 import { CALM, type Impairments } from '../air/impairments.ts';
-import { type FaultContext, inject, injectLater, randomBeats, randomHost } from './context.ts';
+import type { FaultContext } from './context.ts';
 import {
   count,
   everybody,
   lasting,
   late,
+  link,
   MAX_REPLAYS,
   member,
   members,
@@ -107,26 +108,26 @@ export const AIR_EVENTS = {
 };
 
 /** The script events from which the random faults below are built. */
-type Injected = EventOf<typeof AIR_EVENTS>;
+type Injected = EventOf<typeof AIR_EVENTS & typeof LINK_EVENTS>;
 
 export const AIR_FAULTS = {
   partition: {
     description: 'the network splits into two groups that cannot reach each other',
     trigger: (context) =>
-      inject(context, {
+      context.inject({
         do: 'partition',
         side: side(context),
-        forMs: randomBeats(context, 0.6, 27),
+        forMs: context.randomBeats(0.6, 27),
       }),
   },
   'one-way': {
     description: 'a member can send but not receive, or receive but not send',
     trigger(context) {
       const isDeaf = context.random.happens(0.5);
-      const { name } = randomHost(context);
-      const forMs = randomBeats(context, 0.6, 20);
-      if (isDeaf) inject(context, { do: 'deafen', member: name, to: null, forMs });
-      else inject(context, { do: 'mute', member: name, forMs });
+      const { name } = context.randomHost();
+      const forMs = context.randomBeats(0.6, 20);
+      if (isDeaf) context.inject({ do: 'deafen', member: name, to: null, forMs });
+      else context.inject({ do: 'mute', member: name, forMs });
     },
   },
   flapping: {
@@ -136,9 +137,9 @@ export const AIR_FAULTS = {
       const times = 2 + context.random.below(6);
       let fromNow = 0;
       for (let time = 0; time < times; time += 1) {
-        const forMs = randomBeats(context, 0.1, 3);
-        injectLater(context, fromNow, { do: 'partition', side: parted, forMs });
-        fromNow += forMs + randomBeats(context, 0.1, 3);
+        const forMs = context.randomBeats(0.1, 3);
+        context.injectLater(fromNow, { do: 'partition', side: parted, forMs });
+        fromNow += forMs + context.randomBeats(0.1, 3);
       }
     },
   },
@@ -176,7 +177,7 @@ export const AIR_FAULTS = {
     trigger: (context) =>
       change(context, {
         late: context.random.between(0, 0.15),
-        lateMs: randomBeats(context, 0.2, 10),
+        lateMs: context.randomBeats(0.2, 10),
       }),
   },
   replay: {
@@ -187,15 +188,15 @@ export const AIR_FAULTS = {
   },
 } satisfies FaultTable<Injected>;
 
-function side({ effects, random }: FaultContext): string[] {
-  return effects.swarm.processes.filter(() => random.happens(0.5)).map((host) => host.name);
+function side({ swarm, random }: FaultContext): string[] {
+  return swarm.processes.filter(() => random.happens(0.5)).map((host) => host.name);
 }
 
 /** Adds one impairment to the current ones, or sometimes replaces them. */
 function change(context: FaultContext<Injected>, to: Partial<Impairments>): void {
   const clears = context.random.happens(0.3);
-  const base = clears ? CALM : context.effects.swarm.network.impairments;
-  inject(context, { do: 'weather', weather: { ...base, ...to }, forMs: null });
+  const base = clears ? CALM : context.swarm.network.impairments;
+  context.inject({ do: 'weather', weather: { ...base, ...to }, forMs: null });
 }
 
 /** Replays up to 30 random recorded frames. */
@@ -206,7 +207,7 @@ function replay(context: FaultContext<Injected>): void {
   const few = 1 + random.below(30);
   for (let time = 0; time < few; time += 1) {
     const name = nameOf(random.pick(frames));
-    injectLater(context, randomBeats(context, 0, 3), {
+    context.injectLater(context.randomBeats(0, 3), {
       do: 'replay',
       recorded: name,
       to: 'all',
@@ -220,4 +221,48 @@ function describeImpairments(impairments: Readonly<Impairments>): string {
     .filter(([, value]) => typeof value === 'number' && value > 0)
     .map(([name, value]) => `${name} ${(value as number).toPrecision(2)}`);
   return parts.length === 0 ? 'no frame errors' : `frame errors: ${parts.join(', ')}`;
+}
+
+/** Faults of one link among several: a broker that dies or hangs, or one member's connection. */
+export const LINK_EVENTS = {
+  'link-down': event({
+    target: link('This link stops carrying frames. Link 1 is the radio.'),
+    fields: { of: optional(member('Limits the outage to this member.'), null), for: lasting },
+    describe: (it) => `link ${it.link} is down${it.member === null ? '' : ` for ${it.member}`}`,
+    apply(it, effects) {
+      const station = it.member === null ? null : effects.host(it.member)?.station;
+      if (station === undefined) return;
+      effects.endAfter(effects.swarm.network.beginOutage(it.link - 1, station), it.forMs);
+    },
+  }),
+  'link-freeze': event({
+    target: link('This link buffers its frames and delivers them when the fault ends.'),
+    fields: { for: lasting },
+    describe: (it) => `link ${it.link} is frozen`,
+    apply: (it, effects) => effects.endAfter(effects.swarm.network.freeze(it.link - 1), it.forMs),
+    repeats: () => true,
+  }),
+};
+
+export const LINK_FAULTS = {
+  links: {
+    description:
+      'one link fails or freezes, for all members or for one, while the other links keep working',
+    trigger: failLink,
+    isOptIn: true,
+    share: 0.2,
+    repeats: true,
+  },
+} satisfies FaultTable<Injected>;
+
+function failLink(context: FaultContext<Injected>): void {
+  const { random, swarm } = context;
+  const link = 1 + random.below(swarm.network.airs.length);
+  const forMs = context.randomBeats(0.6, 40);
+  const kind = random.pick(['frozen', 'all', 'one', 'one'] as const);
+  if (kind === 'frozen') context.inject({ do: 'link-freeze', link, forMs });
+  else {
+    const member = kind === 'all' ? null : context.randomHost().name;
+    context.inject({ do: 'link-down', link, member, forMs });
+  }
 }

@@ -43,9 +43,6 @@ export class Attendant {
     this.swarm = swarm;
     this.desk = desk;
     this.random = new RandomStream(swarm.seed, 'attendant');
-  }
-
-  begin(): void {
     if (this.swarm.options.helpMs === undefined) this.watchTerminal();
     else this.watchNotifications();
   }

@@ -1,11 +1,24 @@
 /** Hardware faults of pads and of robots at a pad. */
 
 import { padOf, robotsAccept } from '../../src/protocol/index.ts';
+import type { Supply } from '../world/battery.ts';
+import { robotBodyOf } from '../world/body.ts';
 import type { AIR_EVENTS } from './air.ts';
-import { type FaultContext, inject, randomBeats } from './context.ts';
-import { controller, lasting, robot, robotMember } from './fields.ts';
+import type { FaultContext } from './context.ts';
+import { type FaultEffects, setBattery } from './effects.ts';
+import {
+  controller,
+  everybody,
+  factor,
+  lasting,
+  level,
+  optional,
+  pad,
+  robot,
+  robotMember,
+} from './fields.ts';
 import { type EventOf, event, type FaultTable } from './kind.ts';
-import type { PROCESS_EVENTS } from './processes.ts';
+import { crash, type PROCESS_EVENTS } from './processes.ts';
 
 export const BODY_EVENTS = {
   'break-pad': event({
@@ -26,17 +39,16 @@ export const BODY_EVENTS = {
     validate: (it, scriptState) => scriptState.begin(it, 'without a working battery sensor'),
     apply: (it, effects) =>
       effects.applyToMember(it, (host) => {
-        const body = effects.bodyOf(host);
+        const body = robotBodyOf(host);
         body?.setDefects({ gaugeLost: true });
         return () => body?.setDefects({ gaugeLost: false });
       }),
   }),
   'miss-dock': event({
     target: robot('This robot misses the contacts the next time it docks.'),
-    fields: {},
     describe: (it) => `${it.robot} will miss the contacts the next time it docks`,
     apply(it, effects) {
-      const body = effects.bodyOf(effects.host(it.robot));
+      const body = effects.body(it.robot);
       if (body) body.missesNext = true;
     },
   }),
@@ -44,7 +56,6 @@ export const BODY_EVENTS = {
     target: robot(
       'This robot breaks down where it is, and stays there until an operator removes it.',
     ),
-    fields: {},
     describe: (it) => `${it.robot} breaks down`,
     apply: (it, effects) => effects.killOnPad(it.robot),
   }),
@@ -56,15 +67,15 @@ type Injected = EventOf<typeof BODY_EVENTS & typeof AIR_EVENTS & typeof PROCESS_
 export const BODY_FAULTS = {
   'missed-dock': {
     description: 'a robot misses the contacts when it docks',
-    trigger: (context) => inject(context, { do: 'miss-dock', robot: anyRobot(context) }),
+    trigger: (context) => context.inject({ do: 'miss-dock', robot: context.randomRobot() }),
   },
   'dead-on-pad': {
     description: 'a robot breaks down on a pad and blocks it until it is removed',
     trigger(context) {
-      const { robots } = context.effects.swarm;
+      const { robots } = context.swarm;
       const docked = robots.filter((host) => host.body?.onPad != null && host.alive);
       if (docked.length > 0)
-        inject(context, { do: 'die-on-pad', robot: context.random.pick(docked).name });
+        context.inject({ do: 'die-on-pad', robot: context.random.pick(docked).name });
     },
   },
   ambush: {
@@ -82,23 +93,19 @@ export const BODY_FAULTS = {
       // Bare contacts cannot break.
       if (pads.length === 0) return;
       const { name } = context.random.pick(pads);
-      inject(context, { do: 'break-pad', member: name, forMs: randomBeats(context, 1, 60) });
+      context.inject({ do: 'break-pad', member: name, forMs: context.randomBeats(1, 60) });
     },
   },
   'sensor-loss': {
     description: "a robot's battery sensor stops responding",
     trigger: (context) =>
-      inject(context, {
+      context.inject({
         do: 'lose-gauge',
-        member: anyRobot(context),
-        forMs: randomBeats(context, 1, 60),
+        member: context.randomRobot(),
+        forMs: context.randomBeats(1, 60),
       }),
   },
 } satisfies FaultTable<Injected>;
-
-function anyRobot({ random, effects }: FaultContext): string {
-  return random.pick(effects.swarm.robots).name;
-}
 
 /**
  * The worst case for leases: the docked robot is cut off while its acceptors restart and may forget
@@ -108,15 +115,86 @@ function ambush(context: FaultContext<Injected>): void {
   const { swarm } = context.effects;
   const inside = swarm.robots.find((host) => host.alive && host.body?.onPad != null);
   if (!inside) return;
-  inject(context, { do: 'partition', side: [inside.name], forMs: randomBeats(context, 3, 13) });
+  context.inject({ do: 'partition', side: [inside.name], forMs: context.randomBeats(3, 13) });
   // Without the restart, only the lease keeps the next robot out.
   if (context.random.happens(0.5)) return;
   for (const host of swarm.processes)
     if (host !== inside && host.alive && (!host.isRobot || robotsAccept(swarm.options)))
-      inject(context, {
-        do: 'crash',
-        member: host.name,
-        forMs: randomBeats(context, 0.003, 0.2),
-        torn: false,
-      });
+      context.inject(crash(host.name, context.randomBeats(0.003, 0.2)));
 }
+
+function undersupply(
+  it: { pad: string; forMs: number | null },
+  supply: Supply,
+  effects: FaultEffects,
+): void {
+  const { swarm } = effects;
+  const index = swarm.padIndexOf(it.pad);
+  swarm.setChargerDefect(index, supply);
+  effects.endAfter(() => swarm.setChargerDefect(index, null), it.forMs);
+}
+
+function chargerDefect(defect: 'dead' | 'weak', help: string) {
+  return event({
+    target: pad(help),
+    fields: { for: lasting },
+    describe: (it) => `the charger of ${it.pad} is ${defect}`,
+    validate: (it, scriptState) => scriptState.begin({ ...it, member: it.pad }, 'undersupplied'),
+    apply: (it, effects) => undersupply(it, defect, effects),
+  });
+}
+
+/** Realistic batteries for every robot, low batteries, and pads that fail silently. */
+export const BATTERY_EVENTS = {
+  'dead-charger': chargerDefect('dead', 'This pad delivers no current, and reports no fault.'),
+  'weak-charger': chargerDefect('weak', 'This pad delivers less than a resting robot draws.'),
+  'slow-charger': event({
+    target: pad('This pad delivers less current, and reports no fault.'),
+    fields: {
+      to: factor('share', 'The current, as a fraction of the usual one.', 1),
+      for: lasting,
+    },
+    describe: (it) =>
+      `the charger of ${it.pad} delivers ${Math.round(100 * it.share)} % of the usual current`,
+    validate: (it, scriptState) => scriptState.begin({ ...it, member: it.pad }, 'undersupplied'),
+    apply: (it, effects) => undersupply(it, it.share, effects),
+  }),
+  'block-approach': event({
+    target: pad('Robots that set off for this pad get stuck, but can turn back.'),
+    fields: { for: lasting },
+    describe: (it) => `the way to ${it.pad} is blocked`,
+    validate: (it, scriptState) => scriptState.begin({ ...it, member: it.pad }, 'unreachable'),
+    apply(it, effects) {
+      const { swarm } = effects;
+      const index = swarm.padIndexOf(it.pad);
+      swarm.setBlocked(index, true);
+      effects.endAfter(() => swarm.setBlocked(index, false), it.forMs);
+    },
+  }),
+  'set-batteries': event({
+    target: everybody('Every robot that is not on a pad gets the same battery level.'),
+    fields: { to: level('The level, in percent.') },
+    describe: (it) => `the batteries are at ${it.percent} %`,
+    apply(it, effects) {
+      for (const host of effects.swarm.robots) setBattery(effects.swarm, host, it.percent);
+    },
+  }),
+  'swap-battery': event({
+    target: robot('This robot gets another battery, as soon as it is away from the pads.'),
+    fields: {
+      size: factor('size', 'The capacity, as a multiple of the original one.', 10),
+      to: optional(level('The level, in percent. Default: 100.'), 100),
+    },
+    describe: (it) => `${it.robot} gets a battery of ${it.size} times the original size`,
+    apply: (it, effects) => effects.body(it.robot)?.swapBattery(it.size, it.percent),
+  }),
+};
+
+export const BATTERY_FAULTS = {
+  batteries: {
+    description: 'each robot gets a random but working battery, gauge and charger',
+    // `withRandomBatteries` replaces this fault before the run starts.
+    trigger: () => {},
+    isOptIn: true,
+  },
+} satisfies FaultTable<never>;

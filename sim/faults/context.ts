@@ -1,61 +1,64 @@
-/** The context in which a storm triggers a fault, with helpers that draw its parameters. */
+/** The context in which a storm triggers a fault. It draws the parameters and injects the events. */
 
 import type { Host } from '../world/host.ts';
 import type { RandomStream } from '../world/random-stream.ts';
+import type { Swarm } from '../world/swarm.ts';
 import type { FaultEffects } from './effects.ts';
-
-/** `Injected` is the union of the script events that the fault may inject. */
-export interface FaultContext<Injected = never> {
-  readonly effects: FaultEffects;
-  readonly random: RandomStream;
-  readonly beatMs: number;
-  readonly inject: (event: Injected) => void;
-}
 
 type Untimed<Injected> = Injected extends unknown ? Omit<Injected, 'atMs'> : never;
 
-/** Injects an event at the current time. */
-export function inject<Injected>(
-  context: FaultContext<Injected>,
-  event: NoInfer<Untimed<Injected>>,
-): void {
-  context.inject({ ...event, atMs: context.effects.swarm.schedule.nowMs } as Injected);
-}
+/** `Injected` is the union of the script events that the fault may inject. */
+export class FaultContext<Injected = never> {
+  readonly effects: FaultEffects;
+  readonly swarm: Swarm;
+  readonly random: RandomStream;
+  readonly beatMs: number;
+  readonly injectTimed: (event: Injected) => void;
 
-/** Injects an event after a delay, unless a heal comes first. */
-export function injectLater<Injected>(
-  context: FaultContext<Injected>,
-  afterMs: number,
-  event: NoInfer<Untimed<Injected>>,
-): void {
-  context.effects.later(afterMs, () => inject(context, event));
-}
+  constructor(effects: FaultEffects, random: RandomStream, injectTimed: (event: Injected) => void) {
+    this.effects = effects;
+    this.swarm = effects.swarm;
+    this.random = random;
+    this.beatMs = effects.swarm.options.timing.beatMs;
+    this.injectTimed = injectTimed;
+  }
 
-export function randomHost({ effects, random }: FaultContext): Host {
-  return random.pick(effects.swarm.processes);
-}
+  /** Injects an event at the current time. */
+  inject(event: Untimed<Injected>): void {
+    this.injectTimed({ ...event, atMs: this.swarm.schedule.nowMs } as Injected);
+  }
 
-/** The id of a pad, with or without a controller. */
-export function randomPad({ effects, random }: FaultContext): string {
-  return random.pick(effects.swarm.roster.pads.filter(({ corridor }) => !corridor)).id;
-}
+  /** Injects an event after a delay, unless a heal comes first. */
+  injectLater(afterMs: number, event: Untimed<Injected>): void {
+    this.effects.later(afterMs, () => this.inject(event));
+  }
 
-export function randomBeats({ random, beatMs }: FaultContext, low: number, high: number): number {
-  return random.between(low, high) * beatMs;
-}
+  randomHost(): Host {
+    return this.random.pick(this.swarm.processes);
+  }
 
-/** A random duration, given in minutes of body time. */
-export function randomBodyMinutes(
-  { random, effects }: FaultContext,
-  low: number,
-  high: number,
-): number {
-  return (random.between(low, high) * 60_000) / effects.swarm.options.speed;
-}
+  randomRobot(): string {
+    return this.random.pick(this.swarm.robots).name;
+  }
 
-export function shuffled({ random }: FaultContext, hosts: readonly Host[]): Host[] {
-  return hosts
-    .map((host) => ({ host, key: random.uint32() }))
-    .sort((a, b) => a.key - b.key)
-    .map(({ host }) => host);
+  /** The id of a pad, with or without a controller. */
+  randomPad(): string {
+    return this.random.pick(this.swarm.roster.pads.filter(({ corridor }) => !corridor)).id;
+  }
+
+  randomBeats(low: number, high: number): number {
+    return this.random.between(low, high) * this.beatMs;
+  }
+
+  /** A random duration, given in minutes of body time. */
+  randomBodyMinutes(low: number, high: number): number {
+    return (this.random.between(low, high) * 60_000) / this.swarm.options.speed;
+  }
+
+  shuffled(hosts: readonly Host[]): Host[] {
+    return hosts
+      .map((host) => ({ host, key: this.random.uint32() }))
+      .sort((a, b) => a.key - b.key)
+      .map(({ host }) => host);
+  }
 }

@@ -27,6 +27,10 @@ export class LinkCuts {
     };
   }
 
+  isolate(station: number): () => void {
+    return this.cut((from, to) => from === station || to === station);
+  }
+
   private change(from: number, to: number, by: number): void {
     const link = from * this.stations + to;
     this.counts[link] = this.counts[link]! + by;

@@ -3,7 +3,7 @@
  * each ends after its duration or at the next heal.
  */
 import type { Impairments } from '../air/impairments.ts';
-import { RobotBody } from '../world/body.ts';
+import { RobotBody, robotBodyOf } from '../world/body.ts';
 import type { Host } from '../world/host.ts';
 import type { Swarm } from '../world/swarm.ts';
 import { LinkCuts } from './cuts.ts';
@@ -40,7 +40,7 @@ export class FaultEffects {
   /** The router does not restart again before this time. */
   routerUpAtMs = 0;
   readonly operator: Operator;
-  private undos: (() => unknown)[] = [];
+  private readonly undos = new Set<() => unknown>();
   private impairmentChanges = 0;
 
   constructor(swarm: Swarm, options: EffectsOptions) {
@@ -49,9 +49,7 @@ export class FaultEffects {
     this.operator = new Operator(swarm);
     this.cuts = new LinkCuts(swarm.network, swarm.hosts.length + 1);
     this.coverage = new Coverage(swarm, this.cuts);
-    this.recorder = options.records
-      ? new FrameRecorder(swarm, options.sendAgain ?? (() => {}))
-      : null;
+    this.recorder = options.records ? new FrameRecorder(swarm, options.sendAgain) : null;
     this.resetImpairments();
   }
 
@@ -59,9 +57,10 @@ export class FaultEffects {
     return this.swarm.hostOf(name);
   }
 
-  /** The host's body if it is a `RobotBody`, else null. */
-  bodyOf(host: Host | null): RobotBody | null {
-    return host?.body instanceof RobotBody ? host.body : null;
+  /** The member's body if it is a `RobotBody`, else null. */
+  body(name: string): RobotBody | null {
+    const host = this.host(name);
+    return host && robotBodyOf(host);
   }
 
   /** Takes a member down and restarts it after `forMs`, or never if that is null. */
@@ -115,12 +114,6 @@ export class FaultEffects {
     if (host) this.endAfter(begin(host), forMs);
   }
 
-  /** An operator suspends a robot, and resumes it after `forMs` or at a heal. */
-  suspend(it: { robot: string; forMs: number | null }, verb: 'hold' | 'park' | 'disable'): void {
-    const host = this.host(it.robot);
-    if (host) this.endAfter(this.operator.suspend(host, verb), it.forMs);
-  }
-
   /** Acts after a delay, unless a heal comes first. */
   later(afterMs: number, act: () => unknown): void {
     const { heals } = this;
@@ -128,14 +121,9 @@ export class FaultEffects {
   }
 
   endAfter(undo: () => unknown, forMs: number | null): void {
-    this.undos.push(undo);
-    if (forMs === null) return;
-    this.swarm.schedule.after(forMs, () => {
-      // A heal has already ended the fault.
-      if (!this.undos.includes(undo)) return;
-      this.undos = this.undos.filter((other) => other !== undo);
-      undo();
-    });
+    this.undos.add(undo);
+    // A heal may have ended the fault already.
+    if (forMs !== null) this.swarm.schedule.after(forMs, () => this.undos.delete(undo) && undo());
   }
 
   /**
@@ -146,14 +134,13 @@ export class FaultEffects {
     const { swarm } = this;
     this.heals += 1;
     for (const undo of this.undos) undo();
-    this.undos = [];
+    this.undos.clear();
     this.resetImpairments();
     const bound = swarm.options.drift;
     for (const host of swarm.processes) {
       for (const air of swarm.network.airs) air.refillDutyCycle(host.station);
       if (Math.abs(host.clock.rate - 1) > bound) host.changeClock((clock) => clock.setRate(1));
-      const { body } = host;
-      if (host.dead && body instanceof RobotBody) body.carryAway(host.charging.chargeTo);
+      if (host.dead) robotBodyOf(host)?.carryAway(host.charging.chargeTo);
       setBattery(swarm, host);
       host.start();
       this.operator.endRestoredStop(host);
@@ -188,9 +175,7 @@ function withoutLost(swarm: Swarm, robots: readonly Host[]): Host[] {
 
 /** Sets the level of a robot that is not in the way at a pad. */
 export function setBattery(swarm: Swarm, host: Host, percent = host.charging.requestBelow): void {
-  const { body, dead } = host;
-  if (dead || !(body instanceof RobotBody)) return;
-  if (!keepsLevel(swarm, host)) body.carryAway(percent);
+  if (!host.dead && !keepsLevel(swarm, host)) robotBodyOf(host)?.carryAway(percent);
 }
 
 /** Raises each probability of `impairments` to at least that of `clear`. */
@@ -248,14 +233,9 @@ class Coverage {
 
   private apply(isLimited: boolean): void {
     for (const host of this.swarm.robots) {
-      const { body, station } = host;
-      const isAway = isLimited && body instanceof RobotBody && !body.isNearPad;
+      const isAway = isLimited && robotBodyOf(host)?.isNearPad === false;
       if (isAway === this.away.has(host)) continue;
-      if (isAway)
-        this.away.set(
-          host,
-          this.cuts.cut((from, to) => from === station || to === station),
-        );
+      if (isAway) this.away.set(host, this.cuts.isolate(host.station));
       else {
         this.away.get(host)!();
         this.away.delete(host);

@@ -7,11 +7,8 @@ import { formatDuration } from '../../src/common/format.ts';
 import type { FrameFault } from '../air/decisions.ts';
 import type { FaultNote } from '../world/observer.ts';
 import type { SwarmOptions } from '../world/swarm-options.ts';
-import { AIR_EVENTS, AIR_FAULTS } from './air.ts';
-import { BATTERY_EVENTS, BATTERY_FAULTS } from './batteries.ts';
-import { BODY_EVENTS, BODY_FAULTS } from './bodies.ts';
-import { CHARGING_RULE_EVENTS, CHARGING_RULE_FAULTS } from './charging-rules.ts';
-import { DISK_EVENTS, DISK_FAULTS } from './disks.ts';
+import { AIR_EVENTS, AIR_FAULTS, LINK_EVENTS, LINK_FAULTS } from './air.ts';
+import { BATTERY_EVENTS, BATTERY_FAULTS, BODY_EVENTS, BODY_FAULTS } from './bodies.ts';
 import {
   count,
   frame,
@@ -25,21 +22,29 @@ import {
   writeFields,
 } from './fields.ts';
 import { FRAME_FAULTS, type FrameFaultEvent } from './frames.ts';
-import { HUB_EVENTS, HUB_FAULTS } from './hub.ts';
 import { IMPERFECT_EVENTS, IMPERFECT_FAULTS } from './imperfect.ts';
 import type { EventKind, EventOf, FaultKind } from './kind.ts';
 import { LASTING_EVENTS, LASTING_FAULTS } from './lasting.ts';
-import { LINK_EVENTS, LINK_FAULTS } from './links.ts';
-import { MACHINE_EVENTS, MACHINE_FAULTS } from './machines.ts';
+import {
+  CHARGING_RULE_EVENTS,
+  CHARGING_RULE_FAULTS,
+  DISK_EVENTS,
+  DISK_FAULTS,
+  MACHINE_EVENTS,
+  MACHINE_FAULTS,
+  UNTOLERATED_FAULTS,
+} from './machines.ts';
 import { MEMBERSHIP_EVENTS, MEMBERSHIP_FAULTS } from './membership.ts';
-import { OPERATOR_EVENTS, OPERATOR_FAULTS } from './operator-actions.ts';
-import { PEOPLE_EVENTS, PEOPLE_FAULTS } from './people.ts';
+import {
+  OPERATOR_EVENTS,
+  OPERATOR_FAULTS,
+  UPDATE_EVENTS,
+  UPDATE_FAULTS,
+} from './operator-actions.ts';
+import { PEOPLE_EVENTS, PEOPLE_FAULTS, SERVICE_EVENTS, SERVICE_FAULTS } from './people.ts';
 import { PROCESS_EVENTS, PROCESS_FAULTS } from './processes.ts';
 import { REPAIR_EVENTS, REPAIR_FAULTS } from './repairs.ts';
-import { SERVICE_EVENTS, SERVICE_FAULTS } from './service.ts';
-import { SITE_EVENTS, SITE_FAULTS } from './site.ts';
-import { UNTOLERATED_FAULTS } from './untolerated.ts';
-import { UPDATE_EVENTS, UPDATE_FAULTS } from './updates.ts';
+import { HUB_EVENTS, HUB_FAULTS, SITE_EVENTS, SITE_FAULTS } from './site.ts';
 
 /** The faults that a storm mixes. Seeds draw by position, so the order must not change. */
 const ALL = {
@@ -215,24 +220,22 @@ interface FaultPlan extends Pick<SwarmOptions, 'guard'> {
   readonly script: readonly ScenarioEvent[];
 }
 
-/** Whether any random fault or scripted event of a scenario matches. */
+/** Whether any random fault of a scenario has this trait, or any scripted event `matches`. */
 function anyFault(
   { faults, script }: FaultPlan,
-  ofFault: (kind: FaultKind<TimedEvent>) => boolean | undefined,
-  ofEvent: (kind: EventKind, event: TimedEvent) => boolean | undefined,
+  trait: keyof FaultKind<TimedEvent>,
+  matches: (kind: EventKind, event: TimedEvent) => boolean | undefined,
 ): boolean {
   return (
-    faults.some((name) => ofFault(FAULTS[name])) ||
-    script.some((event) => !isFrameFault(event) && ofEvent(kindOf(event.do), event))
+    faults.some((name) => FAULTS[name][trait]) ||
+    script.some((event) => !isFrameFault(event) && matches(kindOf(event.do), event))
   );
 }
 
 /** Whether the scenario takes a clock outside the drift bound. */
 export function breaksClocks(scenario: FaultPlan, bound: number): boolean {
-  return anyFault(
-    scenario,
-    (kind) => kind.breaksClocks,
-    (kind, event) => kind.breaksClocks?.(event, scenario, bound),
+  return anyFault(scenario, 'breaksClocks', (kind, event) =>
+    kind.breaksClocks?.(event, scenario, bound),
   );
 }
 
@@ -241,30 +244,19 @@ export function isImperfection(name: string): boolean {
   return Object.hasOwn(IMPERFECT_EVENTS, name) || Object.hasOwn(PEOPLE_EVENTS, name);
 }
 
-export function hasImperfectBodies({ faults, script }: FaultPlan): boolean {
-  return (
-    faults.some((name) => FAULTS[name].inBodyTime) ||
-    script.some((event) => isImperfection(event.do))
-  );
+export function hasImperfectBodies(scenario: FaultPlan): boolean {
+  return anyFault(scenario, 'inBodyTime', (_, event) => isImperfection(event.do));
 }
 
 /** Whether the scenario replays frames. */
 export function needsRecorder(scenario: FaultPlan): boolean {
-  return anyFault(
-    scenario,
-    (kind) => kind.needsRecorder,
-    (kind) => kind.needsRecorder,
-  );
+  return anyFault(scenario, 'needsRecorder', (kind) => kind.needsRecorder);
 }
 
 /** Whether a member may receive a frame twice. */
 export function mayRepeat(scenario: FaultPlan): boolean {
   return (
     scenario.script.some((event) => event.do === 'double') ||
-    anyFault(
-      scenario,
-      (kind) => kind.repeats,
-      (kind, event) => kind.repeats?.(event),
-    )
+    anyFault(scenario, 'repeats', (kind, event) => kind.repeats?.(event))
   );
 }

@@ -44,12 +44,7 @@ export type Shape =
       readonly pattern: RegExp;
       readonly fix: string | ((given: string) => string);
     }
-  | {
-      readonly is: 'number';
-      readonly whole: boolean;
-      readonly min: number;
-      readonly max: number;
-    }
+  | { readonly is: 'number'; readonly whole: boolean; readonly min: number; readonly max: number }
   | { readonly is: 'flag' }
   | { readonly is: 'choice'; readonly of: readonly string[] }
   | { readonly is: 'list'; readonly of: AnyField }
@@ -116,7 +111,7 @@ function text<Property extends string>(
   pattern: RegExp,
   fix: string | ((given: string) => string),
   usual: string,
-  names: (value: string) => readonly string[],
+  names?: (value: string) => readonly string[],
 ) {
   return (help: string, example = usual): ScriptField<Property, string> => ({
     property,
@@ -125,7 +120,7 @@ function text<Property extends string>(
     shape: { is: 'text', pattern, fix },
     read: same<string>,
     write: same<string>,
-    names,
+    ...(names && { names }),
   });
 }
 
@@ -223,17 +218,9 @@ function shiftHint(given: string): string {
   return durationAmbiguity(given) ?? `${UNITS}, with a minus sign to go back in time`;
 }
 
-function time<Property extends string>(
-  property: Property,
-  pattern: RegExp,
-  fix: string | ((given: string) => string),
-  usual: string,
-) {
-  return (help: string, example = usual): ScriptField<Property, number> => ({
-    property,
-    help,
-    example,
-    shape: { is: 'text', pattern, fix },
+function time<Property extends string>(...syntax: Parameters<typeof text<Property>>) {
+  return (help: string, example?: string): ScriptField<Property, number> => ({
+    ...(text(...syntax)(help, example) as AnyField & { property: Property }),
     read: (given: string) => parseTime(given) ?? 0,
     write: formatExactDuration,
   });

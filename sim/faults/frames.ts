@@ -1,15 +1,12 @@
 /** Frame faults, which hit one copy of a frame, with the `Impairments` probability of each. */
 import type { FrameFault } from '../air/decisions.ts';
 
-export const FRAME_FAULTS: Readonly<
-  Record<
-    FrameFault,
-    {
-      readonly description: string;
-      readonly impairment: 'loss' | 'duplication' | 'late' | 'flips' | 'cuts' | 'merges';
-    }
-  >
-> = {
+interface FrameFaultKind {
+  readonly description: string;
+  readonly impairment: 'loss' | 'duplication' | 'late' | 'flips' | 'cuts' | 'merges';
+}
+
+export const FRAME_FAULTS: Readonly<Record<FrameFault, FrameFaultKind>> = {
   lose: { description: 'This frame is lost', impairment: 'loss' },
   double: { description: 'This frame arrives twice', impairment: 'duplication' },
   delay: { description: 'This frame is delayed', impairment: 'late' },

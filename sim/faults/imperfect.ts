@@ -1,21 +1,13 @@
 /** Imperfect robots: they get stuck, ignore commands, move on their own and misreport. */
 
 import { SETTLE_MS } from '../../src/roles/charging/index.ts';
-import type { RobotBody } from '../world/body.ts';
+import { type RobotBody, robotBodyOf } from '../world/body.ts';
 import { type Defects, NO_DEFECTS, PAUSE_SIGNALS } from '../world/defects.ts';
 import { hasPrograms } from '../world/fleet.ts';
-import type { Host } from '../world/host.ts';
 import type { Observer } from '../world/observer.ts';
 import { RandomStream } from '../world/random-stream.ts';
 import type { BODY_EVENTS } from './bodies.ts';
-import {
-  type FaultContext,
-  inject,
-  injectLater,
-  randomBeats,
-  randomBodyMinutes,
-  randomPad,
-} from './context.ts';
+import type { FaultContext } from './context.ts';
 import type { FaultEffects, Lasting } from './effects.ts';
 import {
   choice,
@@ -45,7 +37,7 @@ function impair(
   it: Lasting,
   defects: Partial<Defects> | ((body: RobotBody) => Partial<Defects>),
 ): void {
-  const body = effects.bodyOf(effects.host(it.member));
+  const body = effects.body(it.member);
   if (!body) return;
   const change = typeof defects === 'function' ? defects(body) : defects;
   const keys = Object.keys(change) as (keyof Defects)[];
@@ -84,7 +76,6 @@ export const IMPERFECT_EVENTS = {
   }),
   'ignore-stop': event({
     target: robotMember('This robot ignores its next stop command.'),
-    fields: {},
     describe: (it) => `${it.member} will ignore the next stop command`,
     apply: (it, effects) => impair(effects, { ...it, forMs: null }, { ignoresStop: true }),
   }),
@@ -133,7 +124,7 @@ export const IMPERFECT_EVENTS = {
     describe: (it) => `${it.member} drives to ${it.pad} without a command`,
     apply(it, effects) {
       const host = effects.host(it.member);
-      if (host?.alive) effects.bodyOf(host)?.selfDock(effects.swarm.padIndexOf(it.pad), it.named);
+      if (host?.alive) robotBodyOf(host)?.selfDock(effects.swarm.padIndexOf(it.pad), it.named);
     },
   }),
   'put-on-pad': event({
@@ -143,16 +134,15 @@ export const IMPERFECT_EVENTS = {
     apply(it, effects) {
       const host = effects.host(it.member);
       if (host?.alive)
-        effects.bodyOf(host)?.putOnPad(effects.swarm.padIndexOf(it.pad), { namesPad: it.named });
+        robotBodyOf(host)?.putOnPad(effects.swarm.padIndexOf(it.pad), { namesPad: it.named });
     },
   }),
   'drive-off': event({
     target: robotMember('This robot leaves its pad without a command.'),
-    fields: {},
     describe: (it) => `${it.member} leaves its pad without a command`,
     apply(it, effects) {
       const host = effects.host(it.member);
-      if (host?.alive) effects.bodyOf(host)?.driveOff();
+      if (host?.alive) robotBodyOf(host)?.driveOff();
     },
   }),
   'flicker-dock': event({
@@ -279,53 +269,53 @@ export const IMPERFECT_FAULTS = {
 
 const DEFECTS: readonly ((context: FaultContext<Injected>, member: string) => void)[] = [
   (context, member) =>
-    inject(context, {
+    context.inject({
       do: 'stick',
       member,
       both: context.random.happens(0.5),
       forMs: long(context),
     }),
   (context, member) =>
-    inject(context, { do: 'ignore-leave', member, count: 1 + context.random.below(4) }),
-  (context, member) => inject(context, { do: 'ignore-stop', member }),
-  (context, member) => inject(context, { do: 'misalign', member, forMs: long(context) }),
+    context.inject({ do: 'ignore-leave', member, count: 1 + context.random.below(4) }),
+  (context, member) => context.inject({ do: 'ignore-stop', member }),
+  (context, member) => context.inject({ do: 'misalign', member, forMs: long(context) }),
   (context) => intrude(context, 'self-dock'),
   (context) => intrude(context, 'put-on-pad'),
-  (context, member) => inject(context, { do: 'drive-off', member }),
+  (context, member) => context.inject({ do: 'drive-off', member }),
   (context, member) => flicker(context, 'flicker-dock', member),
   (context, member) => flicker(context, 'flicker-charging', member),
   (context, member) => {
     const points = context.random.pick([-1, 1]) * (5 + context.random.below(56));
-    inject(context, { do: 'offset-gauge', member, points, forMs: briefOrLong(context) });
+    context.inject({ do: 'offset-gauge', member, points, forMs: briefOrLong(context) });
   },
   (context, member) => {
     const points = 10 + context.random.below(56);
-    inject(context, { do: 'jump-gauge', member, points, forMs: long(context) });
+    context.inject({ do: 'jump-gauge', member, points, forMs: long(context) });
   },
-  (context, member) => inject(context, { do: 'freeze-gauge', member, forMs: long(context) }),
+  (context, member) => context.inject({ do: 'freeze-gauge', member, forMs: long(context) }),
   (context, member) => {
     const name = context.random.pick(['blank-gauge', 'lose-gauge'] as const);
-    inject(context, { do: name, member, forMs: briefOrLong(context) });
+    context.inject({ do: name, member, forMs: briefOrLong(context) });
   },
   (context, member) => {
     const how = context.random.pick(PAUSE_SIGNALS);
-    inject(context, { do: 'pause-charge', member, how, forMs: long(context) });
+    context.inject({ do: 'pause-charge', member, how, forMs: long(context) });
   },
-  (context, member) => inject(context, { do: 'drive-fault', member, forMs: briefOrLong(context) }),
+  (context, member) => context.inject({ do: 'drive-fault', member, forMs: briefOrLong(context) }),
   (context) => {
-    const pads = context.effects.swarm.padControllers;
+    const pads = context.swarm.padControllers;
     if (pads.length > 0)
-      inject(context, { do: 'remove-sensor', member: context.random.pick(pads).name, forMs: null });
+      context.inject({ do: 'remove-sensor', member: context.random.pick(pads).name, forMs: null });
   },
   (context, member) => {
     const { random } = context;
     const percent = random.happens(0.5) ? random.pick([0, 100]) : random.below(101);
-    inject(context, { do: 'freeze-gauge', member, percent, forMs: long(context) });
+    context.inject({ do: 'freeze-gauge', member, percent, forMs: long(context) });
   },
   (context, member) => {
-    const afterMs = context.random.happens(0.3) ? 0 : randomBodyMinutes(context, 0.1, 20);
-    if (context.random.happens(0.5)) inject(context, { do: 'slip-off', member, afterMs });
-    else inject(context, { do: 'loosen-contacts', member, afterMs, forMs: long(context) });
+    const afterMs = context.random.happens(0.3) ? 0 : context.randomBodyMinutes(0.1, 20);
+    if (context.random.happens(0.5)) context.inject({ do: 'slip-off', member, afterMs });
+    else context.inject({ do: 'loosen-contacts', member, afterMs, forMs: long(context) });
   },
 ];
 
@@ -340,13 +330,13 @@ function losesNavigation({ effects: { swarm }, random }: FaultContext): boolean 
 
 function loseNavigation(context: FaultContext<Injected>, member: string): void {
   const [near, docks] = [context.random.happens(0.5), context.random.happens(0.5)];
-  inject(context, { do: 'lose-navigation', member, near, docks, forMs: long(context) });
+  context.inject({ do: 'lose-navigation', member, near, docks, forMs: long(context) });
 }
 
 /** Most defects matter only at a pad, so half of them go to a robot that is at one. */
-function victimOf({ effects, random }: FaultContext): string {
-  const { robots } = effects.swarm;
-  const near = robots.filter((host) => (effects.bodyOf(host)?.dockState ?? 'away') !== 'away');
+function victimOf({ swarm, random }: FaultContext): string {
+  const { robots } = swarm;
+  const near = robots.filter((host) => (robotBodyOf(host)?.dockState ?? 'away') !== 'away');
   return random.pick(near.length > 0 && random.happens(0.5) ? near : robots).name;
 }
 
@@ -354,11 +344,11 @@ function victimOf({ effects, random }: FaultContext): string {
 export function afterNextMove(context: FaultContext, injectInto: (member: string) => void): void {
   const { effects, random } = context;
   const { swarm, heals } = effects;
-  const dockStates = new Map(swarm.robots.map((host) => [host, effects.bodyOf(host)?.dockState]));
+  const dockStates = new Map(swarm.robots.map((host) => [host, robotBodyOf(host)?.dockState]));
   const delayMs = random.between(0.01, 1) * random.pick([0.2, 1, 5]) * settleOf(context);
   const observer: Observer = {
     onReport(host) {
-      if (effects.bodyOf(host)?.dockState === dockStates.get(host)) return;
+      if (robotBodyOf(host)?.dockState === dockStates.get(host)) return;
       swarm.observers.splice(swarm.observers.indexOf(observer), 1);
       swarm.schedule.after(delayMs, () => heals === effects.heals && injectInto(host.name));
     },
@@ -368,16 +358,13 @@ export function afterNextMove(context: FaultContext, injectInto: (member: string
 
 /** Prefers a pad that another robot is heading for. */
 function intrude(context: FaultContext<Injected>, name: 'self-dock' | 'put-on-pad'): void {
-  const { effects, random } = context;
-  const { robots, roster } = effects.swarm;
-  const targetOf = (host: Host): number[] => {
-    const body = effects.bodyOf(host);
-    return body?.dockState === 'approaching' ? [body.pad] : [];
-  };
-  const targets = robots.flatMap(targetOf);
-  const pad = targets.length > 0 ? roster.pads[random.pick(targets)]!.id : randomPad(context);
-  const member = random.pick(robots).name;
-  inject(context, { do: name, member, pad, named: random.happens(0.5) });
+  const { swarm, random } = context;
+  const { robots, roster } = swarm;
+  const targets = robots
+    .map(robotBodyOf)
+    .flatMap((body) => (body?.dockState === 'approaching' ? [body.pad] : []));
+  const pad = targets.length > 0 ? roster.pads[random.pick(targets)]!.id : context.randomPad();
+  context.inject({ do: name, member: context.randomRobot(), pad, named: random.happens(0.5) });
 }
 
 /** A few pulses, each shorter than the shortest debounce time. Longer ones cannot be filtered. */
@@ -389,22 +376,22 @@ function flicker(
   const { random } = context;
   const settleMs = settleOf(context);
   for (let pulse = random.below(4); pulse >= 0; pulse -= 1)
-    injectLater(context, (pulse * settleMs) / 4, {
+    context.injectLater((pulse * settleMs) / 4, {
       do: name,
       member,
       forMs: random.between(0.01, 0.12) * settleMs,
     });
 }
 
-function settleOf({ effects }: FaultContext): number {
-  return effects.swarm.options.charging.settleMs || SETTLE_MS / effects.swarm.options.speed;
+function settleOf({ swarm }: FaultContext): number {
+  return swarm.options.charging.settleMs || SETTLE_MS / swarm.options.speed;
 }
 
 /** A duration that is long for the body or for the protocol, or null for "until the heal". */
 function long(context: FaultContext): number | null {
   const kind = context.random.below(10);
   if (kind === 0) return null;
-  return kind < 4 ? randomBeats(context, 5, 150) : randomBodyMinutes(context, 1, 45);
+  return kind < 4 ? context.randomBeats(5, 150) : context.randomBodyMinutes(1, 45);
 }
 
 function briefOrLong(context: FaultContext): number | null {

@@ -5,7 +5,7 @@
 
 import type { RandomStream } from '../world/random-stream.ts';
 import type { Swarm } from '../world/swarm.ts';
-import type { FaultContext } from './context.ts';
+import { FaultContext } from './context.ts';
 import { type EffectsOptions, FaultEffects } from './effects.ts';
 import { kindOf, noteOf, type TimedEvent } from './faults.ts';
 import { ScriptState } from './script-state.ts';
@@ -32,15 +32,13 @@ export class FaultInjector {
 
   /** The context for triggering random faults that draw from `random`. */
   contextFor(random: RandomStream): FaultContext<TimedEvent> {
-    const { beatMs } = this.swarm.options.timing;
-    return { effects: this.effects, random, beatMs, inject: (event) => this.inject(event) };
+    return new FaultContext(this.effects, random, (event) => this.inject(event));
   }
 
   /** Schedules an event for its time. */
   schedule(event: TimedEvent): void {
-    this.swarm.schedule.at(event.atMs, () =>
-      this.inject({ ...event, atMs: this.swarm.schedule.nowMs }),
-    );
+    const { schedule } = this.swarm;
+    schedule.at(event.atMs, () => this.inject({ ...event, atMs: schedule.nowMs }));
   }
 
   /** Injects an event now. Skips an impossible one, such as the crash of a member that is down. */

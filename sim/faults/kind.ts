@@ -45,11 +45,11 @@ export interface EventKind<
   readonly needsRecorder?: true;
 }
 
-/** Infers the argument types of a record's functions from its fields. */
-export function event<Target extends AnyField, Fields extends ScriptFields>(
-  kind: EventKind<Target, Fields>,
+/** Infers the argument types of a record's functions from its fields, of which it may have none. */
+export function event<Target extends AnyField, Fields extends ScriptFields = Record<never, never>>(
+  kind: Omit<EventKind<Target, Fields>, 'fields'> & { readonly fields?: Fields },
 ): EventKind<Target, Fields> {
-  return kind;
+  return { fields: {} as Fields, ...kind };
 }
 
 /** The union of the events in a table of `EventKind` records. */

@@ -6,20 +6,18 @@
 import { majority, padOf } from '../../src/protocol/index.ts';
 import type { AIR_EVENTS } from './air.ts';
 import type { BODY_EVENTS } from './bodies.ts';
-import { type FaultContext, inject, injectLater, randomBeats, randomHost } from './context.ts';
-import type { DISK_EVENTS } from './disks.ts';
+import type { FaultContext } from './context.ts';
 import { everybody } from './fields.ts';
 import { type EventOf, event, type FaultTable } from './kind.ts';
-import type { MACHINE_EVENTS } from './machines.ts';
+import type { DISK_EVENTS, MACHINE_EVENTS } from './machines.ts';
 import type { MEMBERSHIP_EVENTS } from './membership.ts';
 import type { OPERATOR_EVENTS } from './operator-actions.ts';
-import type { PROCESS_EVENTS } from './processes.ts';
+import { crash, type PROCESS_EVENTS } from './processes.ts';
 import { isFit } from './servable.ts';
 
 export const LASTING_EVENTS = {
   heal: event({
     target: everybody('All faults end. Every running robot must then get a pad.'),
-    fields: {},
     describe: () => 'all faults end',
     validate(_, scriptState) {
       scriptState.heal();
@@ -31,7 +29,6 @@ export const LASTING_EVENTS = {
     target: everybody(
       'The current faults become permanent. Every robot that can still reach a working pad must then get one.',
     ),
-    fields: {},
     describe: () => 'the current faults become permanent',
     apply: (_, effects) => effects.settle(),
   }),
@@ -72,21 +69,21 @@ const KINDS: readonly ((context: FaultContext<Injected>) => void)[] = [
   (context) => cutLink(context, false),
   (context) => cutLink(context, true),
   (context) =>
-    inject(context, {
+    context.inject({
       do: 'slow',
-      member: randomHost(context).name,
-      byMs: randomBeats(context, 0.02, MAX_LAG_BEATS),
+      member: context.randomHost().name,
+      byMs: context.randomBeats(0.02, MAX_LAG_BEATS),
       forMs: null,
     }),
   (context) =>
-    inject(context, {
+    context.inject({
       do: 'slow-disk',
-      member: randomHost(context).name,
-      byMs: randomBeats(context, 0.1, 1),
+      member: context.randomHost().name,
+      byMs: context.randomBeats(0.1, 1),
       forMs: null,
     }),
   (context) =>
-    inject(context, { do: 'slow-air', byMs: randomBeats(context, 0.05, 0.8), forMs: null }),
+    context.inject({ do: 'slow-air', byMs: context.randomBeats(0.05, 0.8), forMs: null }),
   buildWall,
   loseRobot,
   losePad,
@@ -94,38 +91,38 @@ const KINDS: readonly ((context: FaultContext<Injected>) => void)[] = [
 
 /** Cuts the link between two members, in one direction or both. */
 function cutLink(context: FaultContext<Injected>, isMutual: boolean): void {
-  const one = randomHost(context);
+  const one = context.randomHost();
   const { name: other } = context.random.pick(
-    context.effects.swarm.processes.filter((host) => host !== one),
+    context.swarm.processes.filter((host) => host !== one),
   );
-  inject(context, { do: 'deafen', member: one.name, to: other, forMs: null });
-  if (isMutual) inject(context, { do: 'deafen', member: other, to: one.name, forMs: null });
+  context.inject({ do: 'deafen', member: one.name, to: other, forMs: null });
+  if (isMutual) context.inject({ do: 'deafen', member: other, to: one.name, forMs: null });
 }
 
 /** Separates two random groups. The remaining members still hear both. */
 function buildWall(context: FaultContext<Injected>): void {
-  const { effects, random } = context;
+  const { swarm, random } = context;
   const sides: [string[], string[], string[]] = [[], [], []];
-  for (const { name } of effects.swarm.processes) random.pick(sides).push(name);
+  for (const { name } of swarm.processes) random.pick(sides).push(name);
   const [left, right] = sides;
   for (const one of left)
     for (const other of right) {
-      inject(context, { do: 'deafen', member: one, to: other, forMs: null });
-      inject(context, { do: 'deafen', member: other, to: one, forMs: null });
+      context.inject({ do: 'deafen', member: one, to: other, forMs: null });
+      context.inject({ do: 'deafen', member: other, to: one, forMs: null });
     }
 }
 
 /** Crashes a robot permanently or stops it gracefully. A majority remains. */
 function loseRobot(context: FaultContext<Injected>): void {
-  const { effects, random } = context;
-  const { robots } = effects.swarm.members;
+  const { swarm, random } = context;
+  const { robots } = swarm.members;
   const fit = robots.filter(({ alive, dead, disk }) => alive && !dead && !disk.lost);
   if (fit.length <= majority(robots.length)) return;
   const { name } = random.pick(fit);
-  if (random.happens(0.5)) inject(context, { do: 'crash', member: name, forMs: null, torn: false });
-  else inject(context, { do: 'travel', robot: name, forMs: null });
+  if (random.happens(0.5)) context.inject(crash(name, null));
+  else context.inject({ do: 'travel', robot: name, forMs: null });
   if (random.happens(0.5))
-    injectLater(context, randomBeats(context, 50, 500), {
+    context.injectLater(context.randomBeats(50, 500), {
       do: 'change-members',
       robot: name,
       how: 'remove',
@@ -135,17 +132,17 @@ function loseRobot(context: FaultContext<Injected>): void {
 
 /** Takes a pad out of use by a crash, a hardware fault or a hold. Another pad remains. */
 function losePad(context: FaultContext<Injected>): void {
-  const { random, effects } = context;
-  const pads = effects.swarm.padControllers.filter((host) => isFit(effects.swarm, host));
+  const { random, swarm } = context;
+  const pads = swarm.padControllers.filter((host) => isFit(swarm, host));
   if (pads.length < 2) return;
   const { name, index, role } = random.pick(pads);
-  const pad = padOf(effects.swarm.roster, index)!;
+  const pad = padOf(swarm.roster, index)!;
   const { lease } = role!.describe().pads[pad]!;
   const how = random.below(3);
-  if (how === 0) inject(context, { do: 'crash', member: name, forMs: null, torn: false });
+  if (how === 0) context.inject(crash(name, null));
   // Only a free pad breaks. A robot that does not know a pad's charge rate yet would wait there for
   // ten minutes, which is days for these fast bodies.
-  else if (how === 1 && !lease && effects.swarm.mayBeWired(pad))
-    inject(context, { do: 'break-pad', member: name, forMs: null });
-  else inject(context, { do: 'hold-pad', pad: name, forMs: null });
+  else if (how === 1 && !lease && swarm.mayBeWired(pad))
+    context.inject({ do: 'break-pad', member: name, forMs: null });
+  else context.inject({ do: 'hold-pad', pad: name, forMs: null });
 }

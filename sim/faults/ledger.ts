@@ -28,6 +28,7 @@ interface DecisionLedgerOptions {
 export class DecisionLedger implements DecisionSource {
   private readonly options: DecisionLedgerOptions;
   private readonly questions = new Map<string, number>();
+  private readonly hashOf = (purpose: string): number => hashOfText(this.options.seed, purpose);
   private readonly scripted = new Set<string>();
   /** The copy number of a transmission that is not the first with its frame name. */
   private copies = new WeakMap<Uint8Array, number>();
@@ -84,11 +85,7 @@ export class DecisionLedger implements DecisionSource {
   }
 
   fraction(purpose: string, transmission: Transmission, to: number): number {
-    let question = this.questions.get(purpose);
-    if (question === undefined) {
-      question = hashOfText(this.options.seed, purpose);
-      this.questions.set(purpose, question);
-    }
+    const question = this.questions.getOrInsertComputed(purpose, this.hashOf);
     const header = headerOf(transmission.bytes);
     if (header === null)
       return finalizeHash(mixHash(mixHash(question, transmission.number), to)) / 2 ** 32;

@@ -4,7 +4,7 @@ import { majority } from '../../src/protocol/index.ts';
 import type { MemberOrder } from '../../src/roles/index.ts';
 import type { Host } from '../world/host.ts';
 import type { Swarm } from '../world/swarm.ts';
-import { type FaultContext, inject, randomBeats } from './context.ts';
+import type { FaultContext } from './context.ts';
 import { choice, lasting, rank, robot } from './fields.ts';
 import { type EventOf, event, type FaultTable } from './kind.ts';
 
@@ -55,10 +55,10 @@ export const MEMBERSHIP_FAULTS = {
   travel: {
     description: 'visiting robots leave for another zone and return',
     trigger(context) {
-      const there = context.effects.swarm.members.visitors.filter(({ alive }) => alive);
+      const there = context.swarm.members.visitors.filter(({ alive }) => alive);
       if (there.length === 0) return;
       const { name } = context.random.pick(there);
-      inject(context, { do: 'travel', robot: name, forMs: randomBeats(context, 1, 60) });
+      context.inject({ do: 'travel', robot: name, forMs: context.randomBeats(1, 60) });
     },
     isOptIn: true,
     needs: 'visitors',
@@ -72,17 +72,17 @@ export function orderFor(swarm: Swarm, how: How, id: string, rank: number): Memb
 
 /** Requests a random change: add a robot, remove one, replace a lost disk, or change a rank. */
 function changeMembers(context: FaultContext<Injected>): void {
-  const { random, effects } = context;
-  const { robots, members } = effects.swarm;
+  const { random, swarm } = context;
+  const { robots, members } = swarm;
   const outside = robots.filter((robot) => !members.robots.includes(robot) && !robot.dead);
   const lost = members.robots.filter((robot) => robot.disk.lost);
   const robot = random.pick(robots);
   const injectChange = (how: How, { name }: Host, rank: number | null = null) =>
-    inject(context, { do: 'change-members', robot: name, how, rank });
+    context.inject({ do: 'change-members', robot: name, how, rank });
   const what = random.below(4);
   if (what === 0 && lost.length > 0) injectChange('replace', random.pick(lost));
   else if (what <= 1 && outside.length > 0) injectChange('add', random.pick(outside));
-  else if (what === 2 && mayLeave(effects.swarm, robot)) injectChange('remove', robot);
+  else if (what === 2 && mayLeave(swarm, robot)) injectChange('remove', robot);
   else if (what === 3) injectChange('rank', robot, 1 + random.below(100));
 }
 

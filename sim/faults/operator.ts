@@ -27,7 +27,7 @@ export class Operator {
         if (event.event === 'alarm' && event.code === 'state-restored') this.restored.add(host);
       },
     });
-    new Attendant(swarm, this).begin();
+    new Attendant(swarm, this);
   }
 
   /** Presses the button "I have moved it". */
@@ -116,10 +116,6 @@ export class Operator {
     );
   }
 
-  lead(robot: string): void {
-    this.swarm.hostOf(robot)?.command('lead');
-  }
-
   /** Sends the robot to another zone. Returns the function that brings it back. */
   send(robot: Host): () => void {
     robot.stop('travels to another zone', false);
@@ -141,12 +137,12 @@ export class Operator {
   /** Like `roost shutdown`: holds and releases, then stops the robots, the leader and the pads. */
   shutDown(): void {
     const { robots, processes } = this.swarm;
-    const generation = this.next();
+    const generation = ++this.generation;
     for (const robot of robots) {
       robot.command('quiesce');
       if (!robot.isParked) robot.command('release');
     }
-    const leader = leaderOf(robots);
+    const leader = robots.find(leads);
     const groups = [
       robots.filter((robot) => robot !== leader),
       leader ? [leader] : [],
@@ -159,7 +155,7 @@ export class Operator {
 
   /** Restarts all stopped members, including those that stop late, and resumes the others. */
   startAgain(): void {
-    this.next();
+    this.generation += 1;
     const { hosts, robots } = this.swarm;
     for (const robot of robots) robot.command('resume');
     const stopped = hosts.filter(({ isShutDown }) => isShutDown);
@@ -174,11 +170,6 @@ export class Operator {
     for (const host of group) host.shutDown();
     const areDown = () => group.every(({ alive }) => !alive);
     this.waitFor(generation, areDown, () => this.stop(generation, others));
-  }
-
-  private next(): number {
-    this.generation += 1;
-    return this.generation;
   }
 
   /** Continues once the condition holds or the timeout expires, unless `generation` was cancelled. */
@@ -210,10 +201,6 @@ function namedResume({ role }: Host): Verb {
 
 function isUp({ alive, disk }: Host): boolean {
   return alive && !disk.lost;
-}
-
-function leaderOf(robots: readonly Host[]): Host | null {
-  return robots.find(leads) ?? null;
 }
 
 function leads({ role, name }: Host): boolean {

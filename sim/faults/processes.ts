@@ -4,7 +4,7 @@ import { majority, robotMembers } from '../../src/protocol/index.ts';
 import type { Host } from '../world/host.ts';
 import { spareSlots } from '../world/rosters.ts';
 import type { Swarm } from '../world/swarm.ts';
-import { type FaultContext, inject, randomBeats, randomHost } from './context.ts';
+import type { FaultContext } from './context.ts';
 import { down, flag, lasting, member } from './fields.ts';
 import { type EventOf, event, type FaultTable } from './kind.ts';
 
@@ -45,6 +45,11 @@ export const PROCESS_EVENTS = {
   }),
 };
 
+/** The event for a crash that leaves the state file intact, unless it is `torn`. */
+export function crash(member: string, forMs: number | null, torn = false) {
+  return { do: 'crash', member, forMs, torn } as const;
+}
+
 /** The script events from which the random faults below are built. */
 type Injected = EventOf<typeof PROCESS_EVENTS>;
 
@@ -52,12 +57,7 @@ export const PROCESS_FAULTS = {
   crash: {
     description: 'a member crashes and restarts later',
     trigger: (context) =>
-      inject(context, {
-        do: 'crash',
-        member: randomHost(context).name,
-        forMs: randomBeats(context, 0.03, 17),
-        torn: false,
-      }),
+      context.inject(crash(context.randomHost().name, context.randomBeats(0.03, 17))),
   },
   'power-loss': {
     description: 'the power fails during a disk write, which can corrupt the state file',
@@ -66,22 +66,22 @@ export const PROCESS_FAULTS = {
   'lost-disk': {
     description: 'a member restarts without its saved state',
     trigger(context) {
-      const host = randomHost(context);
+      const host = context.randomHost();
       if (mayLoseDisk(context, host))
-        inject(context, {
+        context.inject({
           do: 'lose-disk',
           member: host.name,
-          forMs: randomBeats(context, 0.03, 10),
+          forMs: context.randomBeats(0.03, 10),
         });
     },
   },
   freeze: {
     description: "a member's process is suspended, and later resumes where it left off",
     trigger: (context) =>
-      inject(context, {
+      context.inject({
         do: 'freeze',
-        member: randomHost(context).name,
-        forMs: randomBeats(context, 0.06, 20),
+        member: context.randomHost().name,
+        forMs: context.randomBeats(0.06, 20),
       }),
   },
 } satisfies FaultTable<Injected>;
@@ -91,10 +91,10 @@ const WRITE_MS = 1;
 
 /** Waits for a write, and cuts the power in the middle of it. */
 function powerLoss(context: FaultContext<Injected>): void {
-  const { effects, random, beatMs } = context;
-  const { schedule } = effects.swarm;
-  const host = randomHost(context);
-  const forMs = randomBeats(context, 0.03, 10);
+  const { effects, swarm, random, beatMs } = context;
+  const { schedule } = swarm;
+  const host = context.randomHost();
+  const forMs = context.randomBeats(0.03, 10);
   const torn = random.happens(0.3);
   const { heals } = effects;
   const untilMs = schedule.nowMs + 20 * beatMs;
@@ -103,18 +103,13 @@ function powerLoss(context: FaultContext<Injected>): void {
   host.disk.onWrite = () =>
     schedule.after(laterMs, () => {
       if (!host.alive || schedule.nowMs > untilMs || heals !== effects.heals) return;
-      inject(context, {
-        do: 'crash',
-        member: host.name,
-        forMs,
-        torn: torn && mayLoseDisk(context, host),
-      });
+      context.inject(crash(host.name, forMs, torn && mayLoseDisk(context, host)));
     });
 }
 
 /** A majority of the robots must keep their disks. A controller may lose its disk at any time. */
-export function mayLoseDisk({ effects }: FaultContext, host: Host): boolean {
-  const { members, options, robots: all } = effects.swarm;
+export function mayLoseDisk({ swarm }: FaultContext, host: Host): boolean {
+  const { members, options, robots: all } = swarm;
   if (options.anonymous && host.isRobot) {
     // Each lost disk uses up a slot permanently, and the roster of a swarm file has none to spare.
     const lost = all.reduce((sum, { lostDisks }) => sum + lostDisks, 0);
@@ -122,9 +117,10 @@ export function mayLoseDisk({ effects }: FaultContext, host: Host): boolean {
   }
   const { robots } = members;
   if (!host.isRobot || host.disk.lost) return true;
-  if (!robots.includes(host)) return !wouldStartAnew(effects.swarm, host);
+  if (!robots.includes(host)) return !wouldStartAnew(swarm, host);
   const fit = robots.filter((robot) => !robot.disk.lost && !robot.dead).length;
-  return fit > majority(robots.length) + (mayChange(effects.swarm) ? 1 : 0);
+  // A pending change may need a majority of a larger roster.
+  return fit > majority(robots.length) + (options.late ? 1 : 0);
 }
 
 /** A removed robot with an empty disk follows the first roster again, and counts in its majority. */
@@ -132,9 +128,4 @@ function wouldStartAnew({ hosts }: Swarm, host: Host): boolean {
   const first = robotMembers(host.config.roster).map((index) => hosts[index]!);
   const blank = first.filter((robot) => robot === host || robot.disk.lost);
   return blank.includes(host) && blank.length >= majority(first.length);
-}
-
-/** A pending change may need a majority of a larger roster. */
-function mayChange({ options }: Swarm): boolean {
-  return (options.late ?? 0) > 0;
 }

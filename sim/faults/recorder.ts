@@ -26,7 +26,7 @@ export class FrameRecorder {
   private next = 0;
 
   /** `sendAgain` is called before each replay on the air. */
-  constructor(swarm: Swarm, sendAgain: (bytes: Uint8Array) => void) {
+  constructor(swarm: Swarm, sendAgain: (bytes: Uint8Array) => void = () => {}) {
     this.swarm = swarm;
     this.sendAgain = sendAgain;
     swarm.observers.push({
@@ -40,7 +40,8 @@ export class FrameRecorder {
   /** Replays frames to all members or to one. Frames that were never recorded are skipped. */
   replay({ recorded, to, count }: Replay): void {
     const sender = senderOf(recorded);
-    const said = this.inOrder().filter(({ from }) => from === sender);
+    const oldestFirst = [...this.frames.slice(this.next), ...this.frames.slice(0, this.next)];
+    const said = oldestFirst.filter(({ from }) => from === sender);
     const found =
       recorded === sender
         ? said.slice(-count)
@@ -56,11 +57,6 @@ export class FrameRecorder {
       this.sendAgain(copy);
       this.swarm.air.send(this.swarm.replayStation, copy);
     }
-  }
-
-  /** The oldest first. */
-  private inOrder(): Recorded[] {
-    return [...this.frames.slice(this.next), ...this.frames.slice(0, this.next)];
   }
 }
 

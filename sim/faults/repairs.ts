@@ -12,12 +12,12 @@ import {
 import type { MemberOrder } from '../../src/roles/index.ts';
 import type { Host } from '../world/host.ts';
 import type { Swarm } from '../world/swarm.ts';
-import { type FaultContext, inject, injectLater, randomBeats, shuffled } from './context.ts';
+import type { FaultContext } from './context.ts';
 import type { FaultEffects } from './effects.ts';
 import { choice, robot } from './fields.ts';
 import { type EventOf, event, type FaultTable } from './kind.ts';
 import { HOWS, type How, type MEMBERSHIP_EVENTS, orderFor } from './membership.ts';
-import type { PROCESS_EVENTS } from './processes.ts';
+import { crash, type PROCESS_EVENTS } from './processes.ts';
 import type { SITE_EVENTS } from './site.ts';
 
 /** The operator repeats a command after this many beats. */
@@ -42,7 +42,6 @@ export const REPAIR_EVENTS = {
     target: robot(
       'An operator joins a fork, preferring this robot, adds removed robots again, and ends holds.',
     ),
-    fields: {},
     describe: (it) => `an operator reconciles the members, starting with ${it.robot}`,
     apply: (it, effects) => reconcile(effects, effects.host(it.robot)!),
   }),
@@ -136,11 +135,11 @@ function removedRobots({ roster, members, robots }: Swarm): Host[] {
  * which know nothing of that change and make their own.
  */
 function repairApart(context: Context): void {
-  const { effects, random } = context;
-  const { members, options, processes } = effects.swarm;
+  const { swarm, random } = context;
+  const { members, options, processes } = swarm;
   const { length } = members.robots;
   if (options.anonymous || length < 2 || members.robots.some(({ dead }) => dead)) return;
-  const rest = shuffled(context, members.robots);
+  const rest = context.shuffled(members.robots);
   const first = rest.splice(0, 1 + random.below(Math.floor(length / 2)));
   const second = rest.slice(0, 1 + random.below(rest.length));
   const firstMs = changeAlone(context, 0, first, rest);
@@ -150,25 +149,16 @@ function repairApart(context: Context): void {
     : firstMs;
   for (const host of rest) {
     const forMs = second.includes(host) ? firstMs : endMs;
-    inject(context, { do: 'switch-off', member: host.name, forMs });
+    context.inject({ do: 'switch-off', member: host.name, forMs });
   }
   if (!forks) return;
   const gapMs = context.beatMs;
+  const [offAtMs, forMs] = [firstMs - gapMs, endMs - firstMs + gapMs];
   for (const { name: member } of first)
-    injectLater(context, firstMs - gapMs, {
-      do: 'switch-off',
-      member,
-      forMs: endMs - firstMs + gapMs,
-    });
+    context.injectLater(offAtMs, { do: 'switch-off', member, forMs });
   // Any other member that keeps running passes the first change on.
-  for (const { name: member } of processes.filter((host) => !members.robots.includes(host)))
-    if (random.happens(0.9))
-      injectLater(context, firstMs - gapMs, {
-        do: 'crash',
-        member,
-        forMs: endMs - firstMs + gapMs,
-        torn: false,
-      });
+  for (const { name } of processes.filter((host) => !members.robots.includes(host)))
+    if (random.happens(0.9)) context.injectLater(offAtMs, crash(name, forMs));
 }
 
 /** Schedules changes by the `running` robots from `startMs` on. Returns when their time is over. */
@@ -178,16 +168,16 @@ function changeAlone(
   running: readonly Host[],
   missing: readonly Host[],
 ): number {
-  const { random, effects } = context;
-  const { roster, options } = effects.swarm;
+  const { random, swarm } = context;
+  const { roster, options } = swarm;
   const by = running[0]!.name;
-  const stepMs = rollCallMs(roster, options.timing) + randomBeats(context, 1, 3);
-  let atMs = startMs + randomBeats(context, 1, 10);
+  const stepMs = rollCallMs(roster, options.timing) + context.randomBeats(1, 3);
+  let atMs = startMs + context.randomBeats(1, 10);
   let left = running.length + missing.length;
   if (running.length >= majority(left) && random.happens(0.7)) {
     const how: How = random.pick(['remove', 'rank']);
     const { name } = random.pick(missing);
-    injectLater(context, atMs + stepMs, {
+    context.injectLater(atMs + stepMs, {
       do: 'change-members',
       robot: name,
       how,
@@ -196,7 +186,7 @@ function changeAlone(
   }
   for (const { name } of missing) {
     if (running.length >= majority(left)) break;
-    injectLater(context, atMs, { do: 'repair', robot: name, how: 'remove', by });
+    context.injectLater(atMs, { do: 'repair', robot: name, how: 'remove', by });
     atMs += stepMs;
     left -= 1;
   }

@@ -50,10 +50,8 @@ export class ScriptState {
     const problem = this.standing(beginning, state);
     if (problem !== null) return problem;
     const { member, atMs, forMs } = beginning;
-    const stays = this.stays.get(member) ?? new Map<string, StateSpan>();
     const untilMs = forMs === null ? Number.POSITIVE_INFINITY : atMs + forMs;
-    stays.set(state, { fromMs: atMs, untilMs });
-    this.stays.set(member, stays);
+    this.stays.getOrInsert(member, new Map()).set(state, { fromMs: atMs, untilMs });
     return null;
   }
 
@@ -74,10 +72,8 @@ export class ScriptState {
 
   /** Ends every state except a permanent crash. */
   heal(): void {
-    for (const stays of this.stays.values()) {
-      for (const [state, { untilMs }] of stays) {
+    for (const stays of this.stays.values())
+      for (const [state, { untilMs }] of stays)
         if (state !== 'down' || Number.isFinite(untilMs)) stays.delete(state);
-      }
-    }
   }
 }

@@ -1,19 +1,14 @@
 /** Site faults: router restarts, limited coverage, switched-off robots and restored backups. */
 
 import { dockedLeaseOf, majority, RECONNECT_BEATS, type Timing } from '../../src/protocol/index.ts';
+import type { Host } from '../world/host.ts';
 import { RandomStream } from '../world/random-stream.ts';
-import {
-  type FaultContext,
-  inject,
-  injectLater,
-  randomBeats,
-  randomHost,
-  shuffled,
-} from './context.ts';
+import type { FaultContext } from './context.ts';
+import type { FaultEffects } from './effects.ts';
 import { controller, down, everybody, lasting, member, robotMember } from './fields.ts';
 import { type EventOf, event, type FaultTable } from './kind.ts';
 import type { MEMBERSHIP_EVENTS } from './membership.ts';
-import { mayLoseDisk, type PROCESS_EVENTS } from './processes.ts';
+import { crash, mayLoseDisk, type PROCESS_EVENTS } from './processes.ts';
 
 /** After an outage members reconnect one by one, within this time. */
 function reconnectMs(timing: Timing): number {
@@ -31,10 +26,7 @@ export const SITE_EVENTS = {
       for (const { station } of processes) {
         const backMs =
           forMs === null ? null : forMs + random.between(0, reconnectMs(options.timing));
-        effects.endAfter(
-          effects.cuts.cut((from, to) => from === station || to === station),
-          backMs,
-        );
+        effects.endAfter(effects.cuts.isolate(station), backMs);
       }
     },
   }),
@@ -77,7 +69,6 @@ export const SITE_EVENTS = {
   }),
   'back-up': event({
     target: member('The disk of this member is backed up.'),
-    fields: {},
     describe: (it) => `the disk of ${it.member} is backed up`,
     apply: (it, effects) => effects.host(it.member)?.disk.backUp(),
   }),
@@ -97,7 +88,9 @@ export const SITE_EVENTS = {
 };
 
 /** The script events from which the random faults below are built. */
-type Injected = EventOf<typeof SITE_EVENTS & typeof MEMBERSHIP_EVENTS & typeof PROCESS_EVENTS>;
+type Injected = EventOf<
+  typeof SITE_EVENTS & typeof HUB_EVENTS & typeof MEMBERSHIP_EVENTS & typeof PROCESS_EVENTS
+>;
 
 export const SITE_FAULTS = {
   'router-restart': {
@@ -108,7 +101,7 @@ export const SITE_FAULTS = {
   'pad-coverage': {
     description:
       'radio coverage is limited to robots that are on a pad or waiting near one, until the next heal',
-    trigger: (context) => inject(context, { do: 'pad-coverage', forMs: null }),
+    trigger: (context) => context.inject({ do: 'pad-coverage', forMs: null }),
     isOptIn: true,
     lasts: true,
   },
@@ -121,8 +114,8 @@ export const SITE_FAULTS = {
   'no-contact-sensor': {
     description: 'pads cannot detect a robot on their contacts, so only leases keep robots apart',
     trigger(context) {
-      for (const { name } of context.effects.swarm.padControllers)
-        inject(context, { do: 'remove-sensor', member: name, forMs: null });
+      for (const { name } of context.swarm.padControllers)
+        context.inject({ do: 'remove-sensor', member: name, forMs: null });
     },
     isOptIn: true,
   },
@@ -138,53 +131,104 @@ const LONG_OUTAGES = 0.2;
 
 /** One at a time: a router that is down cannot restart. */
 function restartRouter(context: FaultContext<Injected>): void {
-  const { effects, random } = context;
-  const { schedule, options } = effects.swarm;
+  const { effects, swarm, random } = context;
+  const { schedule, options } = swarm;
   if (schedule.nowMs < effects.routerUpAtMs) return;
   const leaseMs = dockedLeaseOf(options.timing);
   const share = random.happens(LONG_OUTAGES) ? random.between(1, 2) : random.between(1 / 3, 1 / 2);
   effects.routerUpAtMs = schedule.nowMs + (share + 1 / 2) * leaseMs;
-  inject(context, { do: 'router-restart', forMs: share * leaseMs });
+  context.inject({ do: 'router-restart', forMs: share * leaseMs });
 }
 
 /** Robots that are charging stay on. */
 function switchMajorityOff(context: FaultContext<Injected>): void {
-  const { random, effects } = context;
-  const { robots } = effects.swarm.members;
+  const { random, swarm } = context;
+  const { robots } = swarm.members;
   const left = 1 + random.below(Math.max(1, majority(robots.length) - 1));
   const running = robots.filter(({ alive }) => alive);
   const away = running.filter(({ body }) => body?.report().place === 'away');
-  for (const { name } of shuffled(context, away).slice(0, Math.max(0, running.length - left)))
-    if (random.happens(0.5)) inject(context, { do: 'switch-off', member: name, forMs: null });
-    else inject(context, { do: 'travel', robot: name, forMs: null });
+  for (const { name } of context.shuffled(away).slice(0, Math.max(0, running.length - left)))
+    if (random.happens(0.5)) context.inject({ do: 'switch-off', member: name, forMs: null });
+    else context.inject({ do: 'travel', robot: name, forMs: null });
 }
 
 /** The member restarts in between, because a backup of the current boot is undetectable. */
 function restoreBackup(context: FaultContext<Injected>): void {
-  const { effects, random } = context;
-  const { crypto, processes } = effects.swarm;
-  const host = randomHost(context);
+  const { effects, swarm, random } = context;
+  const { crypto, processes } = swarm;
+  const host = context.randomHost();
   const { name, disk } = host;
   if (!host.alive || disk.stored(crypto) === null) return;
-  inject(context, { do: 'back-up', member: name });
+  context.inject({ do: 'back-up', member: name });
   const { backup } = disk;
   const { boot } = disk.stored(crypto)!;
   let afterMs = 0;
   for (let starts = 1 + random.below(3); starts > 0; starts -= 1) {
-    injectLater(context, afterMs, {
-      do: 'crash',
-      member: name,
-      forMs: context.beatMs,
-      torn: false,
-    });
-    afterMs += randomBeats(context, 5, 15);
+    context.injectLater(afterMs, crash(name, context.beatMs));
+    afterMs += context.randomBeats(5, 15);
   }
-  const forMs = randomBeats(context, 0.03, 10);
+  const forMs = context.randomBeats(0.03, 10);
   effects.later(afterMs, () => {
     const isKnown = processes.some(
       (other) => (other.disk.stored(crypto)?.peers[host.index]?.hello?.boot ?? 0) > boot,
     );
     if (disk.backup === backup && isKnown && mayLoseDisk(context, host))
-      inject(context, { do: 'restore', member: name, forMs });
+      context.inject({ do: 'restore', member: name, forMs });
   });
+}
+
+/** The share of outages from which the hub never returns. */
+const PERMANENT_SHARE = 0.05;
+
+/** Faults of the guard `hub`: the loss of the hub's computer, and swarm files that disagree about it. */
+export const HUB_EVENTS = {
+  'old-guard': event({
+    target: member('This member restarts with a swarm file that has the guard controller for hub.'),
+    fields: { for: lasting },
+    describe: (it) => `${it.member} uses the guard controller`,
+    apply: (it, effects) =>
+      effects.applyToMember(it, (host) => {
+        deploy(effects, host, true);
+        return () => deploy(effects, host, false);
+      }),
+  }),
+};
+
+export const HUB_FAULTS = {
+  'hub-outage': {
+    description: 'the hub is off, with the controllers of all its pads',
+    trigger(context) {
+      const { random, swarm } = context;
+      const longMs = random.between(0, 2) * dockedLeaseOf(swarm.options.timing);
+      const forMs = random.happens(PERMANENT_SHARE) ? null : context.randomBeats(1, 10) + longMs;
+      for (const { name } of swarm.padControllers.filter(({ alive }) => alive))
+        context.inject(crash(name, forMs));
+    },
+    isOptIn: true,
+    share: 0.1,
+    isForHub: true,
+  },
+  'guard-changes': {
+    description: 'some members return from the guard hub to controller, and later adopt it again',
+    trigger: changeGuards,
+    isOptIn: true,
+    share: 0.05,
+    isForHub: true,
+  },
+} satisfies FaultTable<Injected>;
+
+function changeGuards(context: FaultContext<Injected>): void {
+  const { random, swarm } = context;
+  const { processes, options } = swarm;
+  const hosts = context.shuffled(processes).slice(0, 1 + random.below(processes.length));
+  for (const { name } of hosts.filter(({ hasOldGuard }) => !hasOldGuard)) {
+    const forMs = context.randomBeats(5, 20) + random.between(0, 2) * dockedLeaseOf(options.timing);
+    context.inject({ do: 'old-guard', member: name, forMs });
+  }
+}
+
+/** A member that is down finds the file at its next start. */
+function deploy({ operator }: FaultEffects, host: Host, hasOldGuard: boolean): void {
+  host.hasOldGuard = hasOldGuard;
+  if (host.alive) operator.update(host)();
 }

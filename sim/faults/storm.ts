@@ -5,7 +5,7 @@
 
 import { dockedLeaseOf, majority } from '../../src/protocol/index.ts';
 import { RandomStream } from '../world/random-stream.ts';
-import { type FaultContext, randomBodyMinutes } from './context.ts';
+import type { FaultContext } from './context.ts';
 import { FAULTS, type FaultName, type TimedEvent } from './faults.ts';
 import type { FaultInjector } from './injector.ts';
 import { isReconciled, reconcileMs } from './repairs.ts';
@@ -82,15 +82,17 @@ export class Storms {
     if (this.options.faults.length === 0) return;
     const { schedule } = this.injector.swarm;
     const isCalm = this.lasting.length === this.options.faults.length;
-    schedule.after(this.beats([2, 15]), () => (isCalm ? this.triggerLasting() : this.beginStorm()));
+    schedule.after(this.context.randomBeats(2, 15), () =>
+      isCalm ? this.triggerLasting() : this.beginStorm(),
+    );
   }
 
   private beginStorm(): void {
     const { schedule } = this.injector.swarm;
     const { forMs, recoveryMs } = this.options;
     const longerMs =
-      this.bodyFaults.length > 0 ? randomBodyMinutes(this.bodies, ...STORM_MINUTES) : 0;
-    const stormMs = this.beats(STORM_BEATS) + longerMs;
+      this.bodyFaults.length > 0 ? this.bodies.randomBodyMinutes(...STORM_MINUTES) : 0;
+    const stormMs = this.context.randomBeats(...STORM_BEATS) + longerMs;
     // A run that is too short for a storm and a recovery has a storm for half its time.
     const lastEndMs = Math.max(forMs - recoveryMs, forMs / 2);
     this.endsAtMs = Math.min(schedule.nowMs + stormMs, lastEndMs);
@@ -104,7 +106,7 @@ export class Storms {
   private triggerBodyFault(): void {
     const { injector, bodies } = this;
     FAULTS[bodies.random.pick(this.bodyFaults)].trigger(bodies);
-    const gapMs = this.spread * randomBodyMinutes(bodies, ...GAP_MINUTES);
+    const gapMs = this.spread * bodies.randomBodyMinutes(...GAP_MINUTES);
     injector.effects.later(gapMs, () => this.triggerBodyFault());
   }
 
@@ -118,7 +120,7 @@ export class Storms {
     if (drawn.length > 0) FAULTS[random.pick(drawn)].trigger(context);
     for (const { share = 1, trigger } of this.operatorFaults.map((fault) => FAULTS[fault]))
       if (drawn.length === 0 || operator.random.happens(share)) trigger(operator);
-    const gapMs = this.spread * this.beats(GAP_BEATS) + this.pauseMs();
+    const gapMs = this.spread * this.context.randomBeats(...GAP_BEATS) + this.pauseMs();
     schedule.after(gapMs, () => this.triggerNext());
   }
 
@@ -126,7 +128,7 @@ export class Storms {
   private pauseMs(): number {
     if (!this.options.faults.includes('people') || !this.random.happens(1 / BURST_FAULTS)) return 0;
     const leftMs = this.endsAtMs - this.injector.swarm.schedule.nowMs;
-    return Math.min(leftMs, randomBodyMinutes(this.context, ...PAUSE_MINUTES));
+    return Math.min(leftMs, this.context.randomBodyMinutes(...PAUSE_MINUTES));
   }
 
   private endStorm(): void {
@@ -171,7 +173,7 @@ export class Storms {
   private triggerLasting(): void {
     const { injector, operator } = this;
     for (const fault of this.lasting) FAULTS[fault].trigger(operator);
-    injector.effects.later(this.beats(SETTLING_BEATS), () => this.settle());
+    injector.effects.later(this.context.randomBeats(...SETTLING_BEATS), () => this.settle());
   }
 
   /** A roster change that was still pending alters who can be served, so the faults settle again. */
@@ -208,10 +210,6 @@ export class Storms {
       return;
     }
     const next = this.options.served() ? () => this.beginStorm() : () => this.awaitRecovery();
-    schedule.after(this.beats([1, CALM_BEATS]), next);
-  }
-
-  private beats([low, high]: readonly [number, number]): number {
-    return this.random.between(low, high) * this.context.beatMs;
+    schedule.after(this.context.randomBeats(1, CALM_BEATS), next);
   }
 }

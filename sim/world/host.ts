@@ -33,6 +33,7 @@ import type {
 import { DiskWatch } from '../../src/runtime/disk-watch.ts';
 import { Driver } from '../../src/runtime/driver.ts';
 import { createRole, type Incarnation } from '../../src/runtime/incarnation.ts';
+import type { TraceEvent } from '../../src/runtime/trace.ts';
 import type { Frame } from '../../src/wire/frame.ts';
 import { Link, type Received } from '../../src/wire/link.ts';
 import type { Supply } from './battery.ts';
