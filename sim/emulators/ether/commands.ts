@@ -34,9 +34,8 @@ export function parseCommand(line: string, names: readonly string[]): Command | 
     }
     case 'cut': {
       const [one, other] = args;
-      if (args.length !== 2 || one === undefined || other === undefined || one === other) {
+      if (args.length !== 2 || one === undefined || other === undefined || one === other)
         return parseFailure('cut requires two different member IDs, for example: cut r1 r2');
-      }
       const missing = args.find((word) => !names.includes(word));
       return missing === undefined ? { do: 'cut', one, other } : unknown(missing, names);
     }

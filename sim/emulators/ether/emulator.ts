@@ -7,11 +7,10 @@ import type { SharedProfile } from '../../../src/radio/profile.ts';
 import type { Timeline } from '../../../src/radio/timeline.ts';
 import { answerLine, type Reply } from '../pty/console.ts';
 import { HELP, parseCommand } from './commands.ts';
-import { Ether } from './ether.ts';
+import { Ether, type Statistics } from './ether.ts';
 import { type EtherEmulatorEvent, type Port, statisticsText } from './events.ts';
 import { type Commands, type Family, makeModule } from './modules/make.ts';
 import { EtherPort } from './port.ts';
-import type { Statistics } from './tally.ts';
 
 export interface EmulatorOptions {
   readonly ports: readonly Port[];

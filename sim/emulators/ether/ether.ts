@@ -9,16 +9,14 @@
 import type { SharedProfile } from '../../../src/radio/profile.ts';
 import type { Timeline } from '../../../src/radio/timeline.ts';
 import { Air } from '../../air/air.ts';
-import type { DecisionSource, FrameFault } from '../../air/decisions.ts';
-import { CALM, type Impairments } from '../../air/impairments.ts';
+import type { DecisionSource } from '../../air/decisions.ts';
+import type { Impairments } from '../../air/impairments.ts';
 import type { LossReason, Transmission, UnsentReason } from '../../air/transmission.ts';
 import { hashOfText, RandomStream } from '../../world/random-stream.ts';
-import type { ModulePorts, Packet, RadioModule } from './module.ts';
-import { moduleAir } from './module-air.ts';
+import { type ModulePorts, moduleAir, type Packet, type RadioModule } from './module.ts';
 import type { Family } from './modules/make.ts';
-import { Jammer, MAX_JAM_MS, noiseBurst } from './noise.ts';
+import { JAM_GAIN_DB, MAX_JAM_MS, noiseBurst, noiseBytes } from './noise.ts';
 import { Station } from './station.ts';
-import { type Statistics, Tally } from './tally.ts';
 
 /** During a jam, a receiver without a checksum outputs noise at this interval. */
 const NOISE_EVERY_MS = 100;
@@ -58,9 +56,8 @@ interface EtherOptions {
 export class Ether {
   private readonly options: EtherOptions;
   private readonly air: Air;
-  private readonly jammer: Jammer;
   private readonly stations: readonly Station[];
-  private readonly tally = new Tally();
+  private readonly tally = emptyTally();
   private readonly noise: RandomStream;
   private readonly startMs: number;
   /** Maps bytes back to their packet. The air preserves the identity of the array. */
@@ -81,16 +78,20 @@ export class Ether {
       profile: moduleAir(profile, family === 'transparent'),
       stations: stations + 1,
       timeline,
-      decisions: new HashedOutcomes(seed),
+      decisions: hashedDecisions(seed),
       listener: {
         onHear: (to, bytes, transmission) => this.onHear(to, bytes, transmission),
         onLost: (to, transmission, reason) => this.onLost(to, transmission, reason),
         onUnsent: (from, bytes, reason) => this.onUnsent(from, bytes, reason),
       },
-      impairments: { ...CALM, ...impairments },
+      ...(impairments && { impairments }),
     });
     this.air = air;
-    this.jammer = new Jammer({ air, profile, station: stations });
+    // The last station is the jammer (noise.ts).
+    for (let other = 0; other < stations; other += 1) {
+      air.setGain(stations, other, JAM_GAIN_DB);
+      air.setLink(other, stations, false);
+    }
     this.stations = Array.from({ length: stations }, (_, station) => this.makeStation(station));
     this.link();
   }
@@ -124,19 +125,22 @@ export class Ether {
     this.link();
   }
 
-  /** Jams all reception for this long, at most MAX_JAM_MS. */
+  /** Jams all reception for this long, at most MAX_JAM_MS. It replaces any current jam. */
   jam(forMs: number): void {
-    const { timeline, onEvent } = this.options;
+    const { timeline, onEvent, profile, stations: jammer } = this.options;
     const lengthMs = Math.min(forMs, MAX_JAM_MS);
     this.jams += 1;
     const { jams } = this;
     this.jamUntilMs = timeline.nowMs + lengthMs;
-    this.jammer.start(lengthMs);
+    this.air.stationDown(jammer);
+    // A jammer ignores duty-cycle limits.
+    this.air.refillDutyCycle(jammer);
+    this.air.send(jammer, new Uint8Array(noiseBytes(profile, lengthMs)));
     onEvent?.({ event: 'jam', on: true });
     this.deliverNoise(jams);
     timeline.at(this.jamUntilMs, () => {
       if (this.jams !== jams) return;
-      this.jammer.stop();
+      this.air.stationDown(jammer);
       onEvent?.({ event: 'jam', on: false });
     });
   }
@@ -161,7 +165,10 @@ export class Ether {
   }
 
   statistics(): Statistics {
-    return this.tally.statistics(this.options.timeline.nowMs - this.startMs);
+    const { tally } = this;
+    const elapsedMs = this.options.timeline.nowMs - this.startMs;
+    const airShare = elapsedMs > 0 ? tally.airMs / elapsedMs : 0;
+    return { elapsedMs, ...tally, lost: { ...tally.lost }, unsent: { ...tally.unsent }, airShare };
   }
 
   private at(station: number): Station {
@@ -177,15 +184,15 @@ export class Ether {
       profile,
       makeModule: (ports) => makeModule(ports, station),
       toHost: (bytes) => toHost(station, bytes),
-      transmit: (packet) => this.transmit(station, packet),
+      transmit: (packet) => {
+        this.packets.set(packet.bytes, packet);
+        this.air.send(station, packet.bytes);
+      },
       retuned: () => this.link(),
-      onOverrun: (bytes) => this.tally.overrun(bytes),
+      onOverrun: (bytes) => {
+        this.tally.overrunBytes += bytes;
+      },
     });
-  }
-
-  private transmit(station: number, packet: Packet): void {
-    this.packets.set(packet.bytes, packet);
-    this.air.send(station, packet.bytes);
   }
 
   /** Links every pair of plugged-in modules with the same tuning, unless the link was cut. */
@@ -215,7 +222,7 @@ export class Ether {
     const packet = this.packets.get(transmission.bytes);
     const station = this.stations[to];
     if (packet === undefined || station === undefined || !station.isPlugged) return;
-    this.tally.hear();
+    this.tally.heard += 1;
     station.module.onHear(bytes, packet, this.options.profile.receivedDbm);
   }
 
@@ -231,17 +238,19 @@ export class Ether {
       this.onOver(transmission);
       return;
     }
-    const isThere = this.stations[to]!.isPlugged;
-    if (!isThere) return;
+    if (!this.stations[to]!.isPlugged) return;
     if (reason === 'collision') this.collided = number;
-    this.tally.lose(reason);
+    this.tally.lost[reason] = (this.tally.lost[reason] ?? 0) + 1;
     if (reason !== 'cut') onEvent?.({ event: 'lost', from, to, reason });
   }
 
   private onOver({ from, number, bytes, startMs, endMs }: Transmission): void {
     const airMs = endMs - startMs;
     const collision = this.collided === number;
-    this.tally.frame(bytes.length, airMs, collision);
+    this.tally.frames += 1;
+    this.tally.bytes += bytes.length;
+    this.tally.airMs += airMs;
+    if (collision) this.tally.collisions += 1;
     this.options.onEvent?.({ event: 'frame', from, bytes: bytes.length, airMs, collision });
     const packet = this.packets.get(bytes);
     const station = this.stations[from]!;
@@ -252,25 +261,48 @@ export class Ether {
     const packet = this.packets.get(bytes);
     const station = this.stations[from];
     if (packet === undefined || station === undefined) return;
-    this.tally.unsent(reason);
+    this.tally.unsent[reason] = (this.tally.unsent[reason] ?? 0) + 1;
     this.options.onEvent?.({ event: 'unsent', from, reason });
     if (station.isPlugged) station.module.onUnsent(packet, reason);
   }
 }
 
 /** Decides delivery outcomes by hashing the seed and the subject of each decision. */
-class HashedOutcomes implements DecisionSource {
-  private readonly seed: number;
+function hashedDecisions(seed: number): DecisionSource {
+  const fraction: DecisionSource['fraction'] = (purpose, { number }, to) =>
+    hashOfText(seed, `${purpose} ${number} ${to}`) / 2 ** 32;
+  return {
+    fraction,
+    occurs: (fault, transmission, to, probability) =>
+      fraction(`whether ${fault}`, transmission, to) < probability,
+  };
+}
 
-  constructor(seed: number) {
-    this.seed = seed;
-  }
+/** Traffic statistics of the ether. */
+export interface Statistics {
+  /** The time since the ether started. */
+  readonly elapsedMs: number;
+  /** Transmitted packets, and their total size. */
+  readonly frames: number;
+  readonly bytes: number;
+  /** Packets that at least one receiver lost to a collision. */
+  readonly collisions: number;
+  /** Copies received. */
+  readonly heard: number;
+  /** Copies lost, by reason. */
+  readonly lost: Readonly<Partial<Record<LossReason, number>>>;
+  /** Packets dropped before transmission, by reason. */
+  readonly unsent: Readonly<Partial<Record<UnsentReason, number>>>;
+  /** Bytes lost to UART buffer overruns. */
+  readonly overrunBytes: number;
+  /** The total air time, and its share of the elapsed time. Overlaps can push the share above 1. */
+  readonly airMs: number;
+  readonly airShare: number;
+}
 
-  occurs(mishap: FrameFault, transmission: Transmission, to: number, probability: number): boolean {
-    return this.fraction(`whether ${mishap}`, transmission, to) < probability;
-  }
-
-  fraction(purpose: string, { number }: Transmission, to: number): number {
-    return hashOfText(this.seed, `${purpose} ${number} ${to}`) / 2 ** 32;
-  }
+/** The figures that are counted, as opposed to derived from the time. */
+function emptyTally() {
+  const lost: Partial<Record<LossReason, number>> = {};
+  const unsent: Partial<Record<UnsentReason, number>> = {};
+  return { frames: 0, bytes: 0, collisions: 0, heard: 0, lost, unsent, overrunBytes: 0, airMs: 0 };
 }

@@ -1,8 +1,7 @@
 /** The events of `roost ether`, and their output as text or as JSON lines. */
 import { formatSeconds, plural } from '../../../src/common/format.ts';
 import { type Answer, timeText } from '../pty/console.ts';
-import type { EtherEvent } from './ether.ts';
-import type { Statistics } from './tally.ts';
+import type { EtherEvent, Statistics } from './ether.ts';
 
 /** An event of the emulator. The output replaces the station numbers of an EtherEvent with names. */
 export type EtherEmulatorEvent =
@@ -108,16 +107,13 @@ function airText(event: EtherEvent, names: readonly string[]): string {
 }
 
 function named(event: EtherEvent, names: readonly string[]): Readonly<Record<string, unknown>> {
-  switch (event.event) {
-    case 'frame':
-      return { ...event, from: names[event.from], airMs: rounded(event.airMs) };
-    case 'lost':
-      return { ...event, from: names[event.from], to: names[event.to] };
-    case 'unsent':
-      return { ...event, from: names[event.from] };
-    case 'jam':
-      return event;
-  }
+  if (event.event === 'jam') return event;
+  return {
+    ...event,
+    from: names[event.from],
+    ...('to' in event && { to: names[event.to] }),
+    ...('airMs' in event && { airMs: rounded(event.airMs) }),
+  };
 }
 
 /** Rounds to microseconds, since timers are no more precise than that. */

@@ -147,9 +147,7 @@ export class EtherPort {
 
   private pass(): void {
     const { ether, station } = this.options;
-    const { waiting } = this;
-    this.waiting = [];
     this.waitingBytes = 0;
-    for (const bytes of waiting) ether.onBytesFromHost(station, bytes);
+    for (const bytes of this.waiting.splice(0)) ether.onBytesFromHost(station, bytes);
   }
 }

@@ -44,7 +44,10 @@ export class Station {
     this.towardsHost = new Uart({ timeline, baud, roomBytes, onBytes: toHost, onOverrun });
     this.module = makeModule({
       timeline,
-      toHost: (bytes) => this.towardsHost.push(this.readByHost(bytes)),
+      toHost: (bytes) => {
+        const { hostBaud } = this;
+        this.towardsHost.push(hostBaud === null ? bytes : readAtSpeed(bytes, baud(), hostBaud));
+      },
       transmit: (packet) => {
         if (this.isPlugged) transmit(packet);
       },
@@ -54,7 +57,9 @@ export class Station {
   }
 
   onBytesFromHost(bytes: Uint8Array): void {
-    if (this.isPlugged) this.fromHost.push(this.readByModule(bytes));
+    const { hostBaud, module } = this;
+    if (!this.isPlugged) return;
+    this.fromHost.push(hostBaud === null ? bytes : readAtSpeed(bytes, hostBaud, module.baud));
   }
 
   plug(): void {
@@ -68,16 +73,6 @@ export class Station {
     this.hostBaud = null;
     this.fromHost.reset();
     this.towardsHost.reset();
-  }
-
-  private readByModule(bytes: Uint8Array): Uint8Array {
-    const { hostBaud, module } = this;
-    return hostBaud === null ? bytes : readAtSpeed(bytes, hostBaud, module.baud);
-  }
-
-  private readByHost(bytes: Uint8Array): Uint8Array {
-    const { hostBaud, module } = this;
-    return hostBaud === null ? bytes : readAtSpeed(bytes, module.baud, hostBaud);
   }
 }
 

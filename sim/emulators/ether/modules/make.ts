@@ -3,9 +3,7 @@
  * transparent module needs a row in `COMMAND_SETS` only if its commands are emulated.
  */
 import type { SharedProfile } from '../../../../src/radio/profile.ts';
-import type { ModulePorts, RadioModule } from '../module.ts';
-import { packetBytesOf } from '../module-air.ts';
-import { Hc12Commander } from './hc12.ts';
+import { type ModulePorts, packetBytesOf, type RadioModule } from '../module.ts';
 import { ReyaxModule } from './reyax.ts';
 import { SikCommander } from './sik.ts';
 import { type Commander, plainCommander, TransparentModule } from './transparent.ts';
@@ -14,18 +12,14 @@ import { XbeeModule } from './xbee.ts';
 /** The serial number of the first emulated XBee. */
 const FIRST_SERIAL = 0x4052_0000;
 
-interface CommandSet {
-  /** Command mode is entered through the data stream, so it works on a pty, which has no pins. */
-  readonly isInBand?: true;
-  create(ports: ModulePorts, baud: number): Commander;
-}
-
-/** The command sets of transparent modules, by the value of `module:` in swarm.yaml. */
+/**
+ * The command sets of transparent modules, by the value of `module:` in swarm.yaml. Command mode must
+ * be entered through the data stream, because a pty has no pins such as the SET pin of an HC-12.
+ */
 const COMMAND_SETS = {
-  none: { create: (_, baud) => plainCommander(baud) },
-  hc12: { create: (ports, baud) => new Hc12Commander(ports, baud) },
-  sik: { create: (ports, baud) => new SikCommander(ports, baud), isInBand: true },
-} satisfies Record<string, CommandSet>;
+  none: (_, baud) => plainCommander(baud),
+  sik: (ports, baud) => new SikCommander(ports, baud),
+} satisfies Record<string, (ports: ModulePorts, baud: number) => Commander>;
 
 export type Commands = keyof typeof COMMAND_SETS;
 
@@ -44,7 +38,7 @@ const FAMILIES = {
     new TransparentModule({
       ports,
       packetBytes: packetBytesOf(profile),
-      commander: COMMAND_SETS[commands].create(ports, baud),
+      commander: COMMAND_SETS[commands](ports, baud),
     }),
   reyax: ({ baud }, ports) => new ReyaxModule(ports, baud),
   xbee: ({ baud }, ports, station) => new XbeeModule(ports, FIRST_SERIAL + station, baud),
@@ -62,6 +56,5 @@ export function makeModule(choice: ModuleChoice, ports: ModulePorts, station: nu
 
 /** The command set that a transparent module of this name offers on a pty. */
 export function ptyCommandsOf(name: string): Commands {
-  const sets: Readonly<Record<string, CommandSet>> = COMMAND_SETS;
-  return sets[name]?.isInBand ? (name as Commands) : 'none';
+  return Object.hasOwn(COMMAND_SETS, name) ? (name as Commands) : 'none';
 }

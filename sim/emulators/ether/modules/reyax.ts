@@ -17,6 +17,7 @@ const MAX_LINE_BYTES = 17 + MAX_DATA_BYTES;
 /** A strong indoor signal. The guide specifies no range. */
 const SNR_DB = 11;
 const BROADCAST = 0;
+const LINE_FEED = 0x0a;
 
 /** The error codes from the guide that this emulation can return. */
 const ERROR = {
@@ -52,7 +53,8 @@ const FACTORY: Settings = {
 
 export class ReyaxModule implements RadioModule {
   private readonly ports: ModulePorts;
-  private readonly lines = new LineReader(MAX_LINE_BYTES);
+  /** The command so far. One byte beyond the limit marks an overlong line. */
+  private line: number[] = [];
   private settings: Settings;
   private sending: Packet | null = null;
 
@@ -71,16 +73,16 @@ export class ReyaxModule implements RadioModule {
   }
 
   powerOn(): void {
-    this.lines.clear();
+    this.line = [];
     this.sending = null;
     this.say('+READY');
   }
 
   onHostBytes(bytes: Uint8Array): void {
-    this.lines.push(bytes, (line) => {
-      if (line === null) this.fail(ERROR.tooLong);
-      else this.run(line);
-    });
+    for (const byte of bytes) {
+      if (byte === LINE_FEED) this.run(this.line.splice(0));
+      else if (this.line.length <= MAX_LINE_BYTES) this.line.push(byte);
+    }
   }
 
   onHear(bytes: Uint8Array, packet: Packet, powerDbm: number): void {
@@ -106,9 +108,10 @@ export class ReyaxModule implements RadioModule {
   /** LoRa's checksum filters out noise. */
   onNoise(): void {}
 
-  private run(line: Uint8Array): void {
-    const text = textOf(line);
-    if (!text.startsWith('AT')) this.fail(ERROR.notAt);
+  private run(line: readonly number[]): void {
+    const text = String.fromCharCode(...line).replace(/\r$/, '');
+    if (line.length > MAX_LINE_BYTES) this.fail(ERROR.tooLong);
+    else if (!text.startsWith('AT')) this.fail(ERROR.notAt);
     else if (text === 'AT') this.say('+OK');
     else if (text.startsWith('AT+SEND=')) this.send(text.slice(8));
     else if (text === 'AT+RESET') {
@@ -158,15 +161,7 @@ export class ReyaxModule implements RadioModule {
   }
 
   private set(assignment: string): void {
-    const [, name, value] = /^([A-Z]+)=(.*)$/s.exec(assignment) ?? [];
-    if (name === undefined || value === undefined) {
-      this.fail(ERROR.unknown);
-      return;
-    }
-    if (name === 'MODE') {
-      this.answer(value === '0' ? null : ERROR.unknown);
-      return;
-    }
+    const [, name = '', value = ''] = /^([A-Z]+)=(.*)$/s.exec(assignment) ?? [];
     const change = changeOf(name, value, this.settings.network);
     if (typeof change === 'number') {
       this.fail(change);
@@ -174,17 +169,12 @@ export class ReyaxModule implements RadioModule {
     }
     // The reply to a baud rate change is still sent at the old rate.
     this.say(name === 'IPR' ? `+IPR=${value}` : '+OK');
-    this.change({ ...this.settings, ...change });
+    if (name !== 'MODE') this.change({ ...this.settings, ...change });
   }
 
   private change(settings: Settings): void {
     this.settings = settings;
     this.ports.retuned();
-  }
-
-  private answer(error: number | null): void {
-    if (error === null) this.say('+OK');
-    else this.fail(error);
   }
 
   private fail(error: number): void {
@@ -198,19 +188,23 @@ export class ReyaxModule implements RadioModule {
 
 /** The settings that an assignment changes, or an error code. */
 function changeOf(name: string, value: string, network: number): Partial<Settings> | number {
+  const ranged = (key: keyof Settings, low: number, high: number) => {
+    const number = numberIn(value, low, high);
+    return number === null ? ERROR.unknown : { [key]: number };
+  };
   switch (name) {
     case 'ADDRESS':
-      return ranged(numberIn(value, 0, 0xffff), (address) => ({ address }));
-    case 'NETWORKID': {
-      const id = numberIn(value, 3, 18);
-      return ranged(id === 16 || id === 17 ? null : id, (allowed) => ({ network: allowed }));
-    }
+      return ranged('address', 0, 0xffff);
+    case 'NETWORKID':
+      return [16, 17].includes(Number(value)) ? ERROR.unknown : ranged('network', 3, 18);
     case 'BAND':
-      return ranged(numberIn(value, 410_000_000, 960_000_000), (bandHz) => ({ bandHz }));
+      return ranged('bandHz', 410_000_000, 960_000_000);
     case 'CRFOP':
-      return ranged(numberIn(value, 0, 22), (powerDbm) => ({ powerDbm }));
+      return ranged('powerDbm', 0, 22);
     case 'IPR':
-      return ranged(BAUDS.includes(Number(value)) ? Number(value) : null, (baud) => ({ baud }));
+      return BAUDS.includes(Number(value)) ? { baud: Number(value) } : ERROR.unknown;
+    case 'MODE':
+      return value === '0' ? {} : ERROR.unknown;
     case 'PARAMETER':
       return parameterOf(value, network);
     default:
@@ -230,46 +224,4 @@ function parameterOf(value: string, network: number): Partial<Settings> | number
   if (!isKnown) return ERROR.unknown;
   const isAllowed = numberIn(preamble!, 4, 24) !== null && (preamble === '12' || network === 18);
   return isAllowed ? { parameter: value } : ERROR.preamble;
-}
-
-function ranged(
-  value: number | null,
-  change: (value: number) => Partial<Settings>,
-): Partial<Settings> | number {
-  return value === null ? ERROR.unknown : change(value);
-}
-
-const CARRIAGE_RETURN = 0x0d;
-const LINE_FEED = 0x0a;
-
-/** Splits a byte stream into lines. An overlong line is reported once and dropped. */
-class LineReader {
-  private readonly maxBytes: number;
-  private line: number[] = [];
-  private isTooLong = false;
-
-  constructor(maxBytes: number) {
-    this.maxBytes = maxBytes;
-  }
-
-  /** Calls `onLine` with each complete line, without its terminator. Null for an overlong line. */
-  push(bytes: Uint8Array, onLine: (line: Uint8Array | null) => void): void {
-    for (const byte of bytes) {
-      if (byte === LINE_FEED) this.end(onLine);
-      else if (this.line.length < this.maxBytes) this.line.push(byte);
-      else this.isTooLong = true;
-    }
-  }
-
-  clear(): void {
-    this.line = [];
-    this.isTooLong = false;
-  }
-
-  private end(onLine: (line: Uint8Array | null) => void): void {
-    const { line, isTooLong } = this;
-    this.clear();
-    if (line.at(-1) === CARRIAGE_RETURN) line.pop();
-    onLine(isTooLong ? null : Uint8Array.from(line));
-  }
 }

@@ -35,17 +35,11 @@ const REGISTERS: readonly (readonly [name: string, value: number])[] = [
 ];
 const SERIAL_SPEED = 1;
 
-/** Baud rates by their code, which is the rate in thousands. */
-const BAUDS: Readonly<Record<number, number>> = {
-  1: 1200,
-  2: 2400,
-  4: 4800,
-  9: 9600,
-  19: 19_200,
-  38: 38_400,
-  57: 57_600,
-  115: 115_200,
-};
+/** The code of a baud rate is the rate in thousands. */
+const baudCode = (baud: number): number => Math.floor(baud / 1000);
+const BAUDS = new Map(
+  [1200, 2400, 4800, 9600, 19_200, 38_400, 57_600, 115_200].map((baud) => [baudCode(baud), baud]),
+);
 const FREQUENCY_PLAN: readonly number[] = [2, 3, 8, 9, 10];
 
 type Mode = 'data' | 'guard' | 'command';
@@ -66,14 +60,13 @@ export class SikCommander implements Commander {
   constructor(ports: CommanderPorts, baud: number) {
     this.ports = ports;
     this.kept = REGISTERS.map(([, value]) => value);
-    const code = Object.entries(BAUDS).find(([, speed]) => speed === baud)?.[0];
-    if (code !== undefined) this.kept[SERIAL_SPEED] = Number(code);
+    if (BAUDS.get(baudCode(baud)) === baud) this.kept[SERIAL_SPEED] = baudCode(baud);
     this.registers = [...this.kept];
     this.active = [...this.kept];
   }
 
   get baud(): number {
-    return BAUDS[this.active[SERIAL_SPEED]!]!;
+    return BAUDS.get(this.active[SERIAL_SPEED]!)!;
   }
 
   /** Radios of different networks hop in different orders, and hardly ever meet. */
@@ -186,7 +179,7 @@ export class SikCommander implements Commander {
     if (match === null || register >= REGISTERS.length) return null;
     if (match[2] !== undefined) return String(this.registers[register]);
     const value = Number(match[3]);
-    const isAllowed = register === SERIAL_SPEED ? BAUDS[value] !== undefined : register > 0;
+    const isAllowed = register === SERIAL_SPEED ? BAUDS.has(value) : register > 0;
     if (!isAllowed) return null;
     this.registers[register] = value;
     return 'OK';

@@ -25,25 +25,21 @@ export class ApiFrameReader {
 
   /** Calls `onData` with the data of each complete frame that has a valid checksum. */
   push(bytes: Uint8Array, onData: (data: Uint8Array) => void): void {
-    for (const byte of bytes) this.take(byte, onData);
-  }
-
-  clear(): void {
-    this.frame = null;
-    this.isEscaped = false;
-  }
-
-  private take(byte: number, onData: (data: Uint8Array) => void): void {
-    if (byte === START) {
-      this.frame = [];
-      this.isEscaped = false;
-    } else if (this.frame === null) return;
-    else if (byte === ESCAPE) this.isEscaped = true;
-    else {
-      this.frame.push(this.isEscaped ? byte ^ FLIP : byte);
-      this.isEscaped = false;
-      this.checkFrame(this.frame, onData);
+    for (const byte of bytes) {
+      if (byte === START) this.clear([]);
+      else if (this.frame === null) continue;
+      else if (byte === ESCAPE) this.isEscaped = true;
+      else {
+        this.frame.push(this.isEscaped ? byte ^ FLIP : byte);
+        this.isEscaped = false;
+        this.checkFrame(this.frame, onData);
+      }
     }
+  }
+
+  clear(frame: number[] | null = null): void {
+    this.frame = frame;
+    this.isEscaped = false;
   }
 
   private checkFrame(frame: readonly number[], onData: (data: Uint8Array) => void): void {

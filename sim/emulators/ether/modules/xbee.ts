@@ -45,6 +45,14 @@ const DELIVERY = {
   tooLong: 0x74,
 } as const;
 
+const UNSENT_STATUS: Readonly<Record<UnsentReason, number>> = {
+  'channel-busy': DELIVERY.busy,
+  'queue-full': DELIVERY.noBuffers,
+  'too-long': DELIVERY.tooLong,
+  'duty-cycle': DELIVERY.failed,
+  'power-off': DELIVERY.failed,
+};
+
 const BROADCAST = 0xffff;
 /** The 16-bit address of a module that has none. */
 const NO_ADDRESS = 0xfffe;
@@ -106,7 +114,7 @@ export class XbeeModule implements RadioModule {
   }
 
   onUnsent(packet: Packet, reason: UnsentReason): void {
-    this.finish(packet, statusOf(reason));
+    this.finish(packet, UNSENT_STATUS[reason]);
   }
 
   /** The 802.15.4 checksum filters out noise. */
@@ -152,16 +160,13 @@ export class XbeeModule implements RadioModule {
     const { ID, MY, SL } = this.registers;
     const source = MY < NO_ADDRESS ? MY : SL + LONG;
     const packet: Packet = { bytes: data.slice(), network: ID, source, destination };
-    if (data.length > MAX_DATA_BYTES) {
-      this.status({ packet, frameId, isExtended }, DELIVERY.tooLong);
-      return;
+    const request = { packet, frameId, isExtended };
+    if (data.length > MAX_DATA_BYTES) this.status(request, DELIVERY.tooLong);
+    else if (this.pending.length === MAX_PENDING) this.status(request, DELIVERY.noBuffers);
+    else {
+      this.pending.push(request);
+      this.ports.transmit(packet);
     }
-    if (this.pending.length === MAX_PENDING) {
-      this.status({ packet, frameId, isExtended }, DELIVERY.noBuffers);
-      return;
-    }
-    this.pending.push({ packet, frameId, isExtended });
-    this.ports.transmit(packet);
   }
 
   private finish(packet: Packet, status: number): void {
@@ -183,42 +188,24 @@ export class XbeeModule implements RadioModule {
       if (frameId === 0) return;
       this.sendFrame([FRAME.commandResponse, frameId, ...bytesOf(name), status, ...data]);
     };
-    if (isRegister(name)) {
-      if (value.length === 0) {
-        answer(COMMAND.ok, valueBytes(name, this.registers[name]));
-        return;
-      }
+    if (!isRegister(name)) this.execute(name, answer);
+    else if (value.length === 0) answer(COMMAND.ok, valueBytes(name, this.registers[name]));
+    else {
       const number = value.reduce((total, byte) => total * 256 + byte, 0);
       const isAllowed = value.length <= 4 && mayBeSet(name, number);
       answer(isAllowed ? COMMAND.ok : COMMAND.invalidParameter);
-      if (isAllowed) {
-        this.registers[name] = number;
-        this.ports.retuned();
-      }
-    } else this.execute(name, answer);
+      if (!isAllowed) return;
+      this.registers[name] = number;
+      this.ports.retuned();
+    }
   }
 
   private execute(name: string, answer: (status: number) => void): void {
-    switch (name) {
-      case 'WR':
-        this.kept = { ...this.registers };
-        answer(COMMAND.ok);
-        return;
-      case 'AC':
-        answer(COMMAND.ok);
-        return;
-      case 'RE':
-        this.registers = factoryRegisters(this.registers.SL);
-        answer(COMMAND.ok);
-        this.ports.retuned();
-        return;
-      case 'FR':
-        answer(COMMAND.ok);
-        this.restart(MODEM.watchdogReset);
-        return;
-      default:
-        answer(COMMAND.invalidCommand);
-    }
+    if (name === 'WR') this.kept = { ...this.registers };
+    if (name === 'RE') this.registers = factoryRegisters(this.registers.SL);
+    answer(['WR', 'AC', 'RE', 'FR'].includes(name) ? COMMAND.ok : COMMAND.invalidCommand);
+    if (name === 'RE') this.ports.retuned();
+    if (name === 'FR') this.restart(MODEM.watchdogReset);
   }
 
   /** AO 0: frame 0x90; otherwise 0x80 or 0x81, by the kind of the sender's address. */
@@ -255,18 +242,4 @@ function longBytes(serial: number): number[] {
 
 function word(data: Uint8Array, at: number): number {
   return (data[at]! << 8) | data[at + 1]!;
-}
-
-function statusOf(reason: UnsentReason): number {
-  switch (reason) {
-    case 'channel-busy':
-      return DELIVERY.busy;
-    case 'queue-full':
-      return DELIVERY.noBuffers;
-    case 'too-long':
-      return DELIVERY.tooLong;
-    case 'duty-cycle':
-    case 'power-off':
-      return DELIVERY.failed;
-  }
 }

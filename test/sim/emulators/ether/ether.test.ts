@@ -1,8 +1,10 @@
 /** The ether as a whole, in virtual time: who hears what, when, and what goes wrong between. */
 import { beforeEach, describe, expect, test } from 'vitest';
-import { packetBytesOf } from '../../../../sim/emulators/ether/module-air.ts';
-import { Hc12Commander } from '../../../../sim/emulators/ether/modules/hc12.ts';
-import { TransparentModule } from '../../../../sim/emulators/ether/modules/transparent.ts';
+import { packetBytesOf } from '../../../../sim/emulators/ether/module.ts';
+import {
+  plainCommander,
+  TransparentModule,
+} from '../../../../sim/emulators/ether/modules/transparent.ts';
 import { endToEndMs, frameAirMs } from '../../../../src/radio/profile.ts';
 import { RADIO_PROFILES } from '../../../../src/radio/profiles.ts';
 import { EtherStage } from './stage.ts';
@@ -305,22 +307,19 @@ describe('the baud rate of a port', () => {
 });
 
 test('modules on other channels neither hear nor disturb each other', () => {
-  const commanders: Hc12Commander[] = [];
+  const retunes: ((tuning: string) => void)[] = [];
   const stage = new EtherStage({
     stations: 4,
     makeModule: (ports, station) => {
-      const commander = new Hc12Commander(ports);
-      commanders[station] = commander;
+      const commander = { ...plainCommander(9600) };
+      retunes[station] = (tuning) => {
+        commander.tuning = tuning;
+        ports.retuned();
+      };
       return new TransparentModule({ ports, packetBytes: packetBytesOf(hc12), commander });
     },
   });
-  for (const station of [2, 3]) {
-    commanders[station]!.set(true);
-    stage.send(station, 'AT+C021', 100);
-    expect(stage.readText(station)).toBe('OK+C021\r\n');
-    commanders[station]!.set(false);
-  }
-  stage.reads.length = 0;
+  for (const station of [2, 3]) retunes[station]!('channel 21');
   stage.write(0, bytes(40, 1));
   stage.send(2, bytes(40, 2), LONG_MS);
   expect(stage.read(1)).toEqual(bytes(40, 1));

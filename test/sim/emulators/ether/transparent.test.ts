@@ -1,7 +1,6 @@
-/** The commands of transparent modems: HC-12 (user manual v2.4) and SiK (its firmware, at.c). */
+/** The commands of transparent modems: SiK (its firmware, at.c). */
 import * as fc from 'fast-check';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { Hc12Commander } from '../../../../sim/emulators/ether/modules/hc12.ts';
 import { SikCommander } from '../../../../sim/emulators/ether/modules/sik.ts';
 import { bytesOf, textOf } from '../../../../sim/emulators/ether/modules/text.ts';
 import {
@@ -24,69 +23,6 @@ test('a plain modem has no command mode', () => {
   for (const text of ['AT', '+++', 'AT+RX\r\n']) expect(harness.askText(text, 3000)).toBe('');
   expect(sent()).toEqual(['AT', '+++', 'AT+RX\r\n']);
   expect(harness.module.baud).toBe(9600);
-});
-
-describe('HC-12', () => {
-  let commander: Hc12Commander;
-
-  beforeEach(() => {
-    harness = new ModuleHarness((ports) => {
-      commander = new Hc12Commander(ports);
-      return new TransparentModule({ ports, packetBytes: PACKET_BYTES, commander });
-    });
-    commander.set(true);
-  });
-
-  test.each([
-    ['AT', 'OK'],
-    ['AT+B19200', 'OK+B19200'],
-    ['AT+C006', 'OK+C006'],
-    ['AT+C127', 'OK+C127'],
-    ['AT+FU1', 'OK+FU1'],
-    ['AT+P5', 'OK+P5'],
-    ['AT+RB', 'OK+B9600'],
-    ['AT+RC', 'OK+RC001'],
-    ['AT+RF', 'OK+FU3'],
-    ['AT+RP', 'OK+RP:+20dBm'],
-    ['AT+RX', 'OK+FU3\r\nOK+B9600\r\nOK+RC001\r\nOK+RP:+20dBm'],
-    ['AT+SLEEP', 'OK+SLEEP'],
-    ['AT+DEFAULT', 'OK+DEFAULT'],
-    ['AT+B9601', 'ERROR'],
-    ['AT+C000', 'ERROR'],
-    ['AT+C128', 'ERROR'],
-    ['AT+C6', 'ERROR'],
-    ['AT+FU5', 'ERROR'],
-    ['AT+P9', 'ERROR'],
-    ['HELLO', 'ERROR'],
-  ])('%s is answered %s, with a line end or without', (command, answer) => {
-    expect(ask(command)).toBe(`${answer}\r\n`);
-    expect(ask(`${command}\r\n`)).toBe(`${answer}\r\n`);
-    expect(sent()).toEqual([]);
-  });
-
-  test('settings are confirmed immediately, and apply when SET is released', () => {
-    ask('AT+B57600');
-    ask('AT+C021');
-    expect(ask('AT+RX')).toContain('OK+B57600\r\nOK+RC021');
-    expect([harness.module.baud, harness.module.tuning]).toEqual([9600, 'channel 1 FU3']);
-    commander.set(false);
-    expect([harness.module.baud, harness.module.tuning]).toEqual([57_600, 'channel 21 FU3']);
-    expect(harness.retunes).toBe(1);
-    harness.module.powerOn();
-    expect(harness.module.tuning).toBe('channel 21 FU3');
-  });
-
-  test('with SET released commands are data', () => {
-    commander.set(false);
-    expect(ask('AT')).toBe('');
-    expect(sent()).toEqual(['AT']);
-  });
-
-  test('packets received in command mode are dropped', () => {
-    expect(harness.hear((module) => module.onHear(bytesOf('data')))).toHaveLength(0);
-    commander.set(false);
-    expect(textOf(harness.hear((module) => module.onHear(bytesOf('data'))))).toBe('data');
-  });
 });
 
 describe('SiK', () => {
@@ -121,6 +57,13 @@ describe('SiK', () => {
     harness.ask('', 1000);
     expect(harness.askText('+++', 500)).toBe('');
     expect(harness.askText('x', 2000)).toBe('');
+  });
+
+  test('packets received in command mode are dropped', () => {
+    enter();
+    expect(harness.hear((module) => module.onHear(bytesOf('data')))).toHaveLength(0);
+    ask('ATO\r');
+    expect(textOf(harness.hear((module) => module.onHear(bytesOf('data'))))).toBe('data');
   });
 
   test('+++ is also transmitted as data', () => {
@@ -179,16 +122,12 @@ describe('SiK', () => {
 test('output stays bounded for arbitrary input', async () => {
   await fc.assert(
     fc.property(
-      fc.constantFrom('hc12', 'sik', 'none'),
+      fc.constantFrom('sik', 'none'),
       fc.array(fc.uint8Array({ maxLength: 400 }), { maxLength: 20 }),
       (commands, chunks) => {
         const module = new ModuleHarness((ports) => {
           const commander =
-            commands === 'hc12'
-              ? new Hc12Commander(ports)
-              : commands === 'sik'
-                ? new SikCommander(ports, 57_600)
-                : plainCommander(9600);
+            commands === 'sik' ? new SikCommander(ports, 57_600) : plainCommander(9600);
           return new TransparentModule({ ports, packetBytes: PACKET_BYTES, commander });
         });
         for (const chunk of chunks) module.ask(chunk, 0);
