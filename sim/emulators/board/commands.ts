@@ -101,15 +101,15 @@ function unknown(id: string, who: keyof Names, names: Names): ParseFailure {
 }
 
 /** A command whose last argument is one of `faults`, or `ok` for null. */
-function faultVerb<const Fault extends string>(
+function faultVerb<Name extends Extract<Command, { fault: unknown }>['do']>(
+  name: Name,
   who: keyof Names,
   target: string,
-  faults: readonly Fault[],
-  make: (id: string, fault: Fault | null) => Command,
+  faults: readonly NonNullable<(Extract<Command, { fault: unknown }> & { do: Name })['fault']>[],
 ): Verb {
   const parse: Parse = (id, args) => {
     const fault = args[0] === 'ok' ? null : faults.find((one) => one === args[0]);
-    return args.length !== 1 || fault === undefined ? null : make(id, fault);
+    return args.length !== 1 || fault === undefined ? null : ({ do: name, id, fault } as Command);
   };
   return [who, `${target} ${faults.join('|')}|ok`, parse];
 }
@@ -125,27 +125,16 @@ function numberOf(args: readonly string[], min: number, max: number, fallback?: 
 const CONTACT_FAULTS = ['open', 'closed', 'flapping'] as const;
 
 const VERBS: Readonly<Record<string, Verb>> = {
-  relay: faultVerb('pads', 'PAD', ['welded', 'dead'], (id, fault) => ({ do: 'relay', id, fault })),
-  feedback: faultVerb('pads', 'PAD', CONTACT_FAULTS, (id, fault) => ({
-    do: 'feedback',
-    id,
-    fault,
-  })),
-  contact: faultVerb('everybody', 'ID', CONTACT_FAULTS, (id, fault) => ({
-    do: 'contact',
-    id,
-    fault,
-  })),
-  ina219: faultVerb('boards', 'ID', ['absent'], (id, fault) => ({
-    do: 'ina219',
-    id,
-    isThere: fault === null,
-  })),
-  battery: faultVerb('robots', 'ROBOT', ['stuck', 'jumping', 'off'], (id, fault) => ({
-    do: 'battery',
-    id,
-    fault,
-  })),
+  relay: faultVerb('relay', 'pads', 'PAD', ['welded', 'dead']),
+  feedback: faultVerb('feedback', 'pads', 'PAD', CONTACT_FAULTS),
+  contact: faultVerb('contact', 'everybody', 'ID', CONTACT_FAULTS),
+  battery: faultVerb('battery', 'robots', 'ROBOT', ['stuck', 'jumping', 'off']),
+  ina219: [
+    'boards',
+    'ID absent|ok',
+    (id, args) =>
+      /^(absent|ok)$/.test(args.join(' ')) ? { do: 'ina219', id, isThere: args[0] === 'ok' } : null,
+  ],
   amps: [
     'pads',
     `PAD AMPS|ok (0 to ${MAX_AMPS} A)`,

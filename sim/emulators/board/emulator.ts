@@ -41,25 +41,21 @@ export interface StageBoard {
 export class Stage {
   readonly world: World;
   readonly boards: readonly StageBoard[];
-  private atMs: number;
+  nowMs: number;
 
   constructor(world: World, boards: readonly StageBoard[]) {
     this.world = world;
     this.boards = boards;
-    this.atMs = world.nowMs;
-  }
-
-  get nowMs(): number {
-    return this.atMs;
+    this.nowMs = world.nowMs;
   }
 
   advance(toMs: number): void {
-    while (this.atMs < toMs) {
+    while (this.nowMs < toMs) {
       for (const board of this.boards) board.sense();
-      const changeMs = Math.max(this.world.nextMs, this.atMs + MIN_SLICE_MS);
-      this.atMs = Math.min(toMs, this.atMs + SLICE_MS, changeMs);
-      for (const board of this.boards) board.advance(this.atMs);
-      this.world.advance(this.atMs);
+      const changeMs = Math.max(this.world.nextMs, this.nowMs + MIN_SLICE_MS);
+      this.nowMs = Math.min(toMs, this.nowMs + SLICE_MS, changeMs);
+      for (const board of this.boards) board.advance(this.nowMs);
+      this.world.advance(this.nowMs);
     }
   }
 }

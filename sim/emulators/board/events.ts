@@ -55,11 +55,7 @@ export type BoardEmulatorEvent =
 
 /** One line of JSON; `monoMs` is time of CLOCK_MONOTONIC, as in the traces of members. */
 export function jsonLine(event: BoardEmulatorEvent, monoMs: number): string {
-  return JSON.stringify({
-    schemaVersion: 1,
-    mono: Math.round(monoMs * 1000) / 1000,
-    ...event,
-  });
+  return JSON.stringify({ schemaVersion: 1, mono: Math.round(monoMs * 1000) / 1000, ...event });
 }
 
 /** One or more lines of text. `atMs` is relative to the start. */
@@ -89,11 +85,13 @@ function describeEvent(event: Line): string {
     case 'contact':
       return event.closed ? 'contact closed' : 'contact opened';
     case 'motors':
-      return driving(event.left, event.right);
+      if (event.left === 0 && event.right === 0) return 'motors stopped';
+      return `motors running: left ${event.left} %, right ${event.right} %`;
     case 'charging':
       return `${event.on ? 'started' : 'stopped'} charging at ${event.percent} %`;
     case 'stand':
-      return standing(event.at, event.pad);
+      if (event.at === 'outside') return 'is clear of the pad';
+      return event.at === 'pad' ? `arrived at ${event.pad}` : `missed the contacts of ${event.pad}`;
     case 'bump':
       return `collided with ${event.into}, which is on the pad`;
     case 'empty':
@@ -109,16 +107,6 @@ function describeEvent(event: Line): string {
     case 'trouble':
       return `error: ${event.reason}`;
   }
-}
-
-function driving(left: number, right: number): string {
-  if (left === 0 && right === 0) return 'motors stopped';
-  return `motors running: left ${left} %, right ${right} %`;
-}
-
-function standing(at: 'outside' | 'pad' | 'beside', pad: string | null): string {
-  if (at === 'outside') return 'is clear of the pad';
-  return at === 'pad' ? `arrived at ${pad}` : `missed the contacts of ${pad}`;
 }
 
 export function statisticsText(statistics: Statistics): string {

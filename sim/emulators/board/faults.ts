@@ -7,9 +7,8 @@ import type { EmulatorSetup } from './setup.ts';
 
 /** Returns the answer, or throws a user-readable error. The world must be at the current time. */
 export function applyWorldCommand(command: WorldCommand, setup: EmulatorSetup): string {
-  const { world } = setup;
   const answer = act(command, setup);
-  world.settle();
+  setup.world.settle();
   return answer;
 }
 
@@ -34,7 +33,9 @@ function act(command: WorldCommand, setup: EmulatorSetup): string {
         ? `${id} supplies its normal charging current`
         : `${id} supplies ${command.amps} A while it is powered`;
     case 'ina219':
-      return connect(setup, id, command.isThere);
+      if (!setup.wirings.get(id)?.connect(command.isThere))
+        throw new Error(`the board of ${id} has no INA219`);
+      return `the INA219 of ${id} is ${command.isThere ? 'connected' : 'disconnected'}`;
     case 'battery': {
       const wiring = setup.robotWirings.get(id);
       if (wiring === undefined)
@@ -60,13 +61,6 @@ function act(command: WorldCommand, setup: EmulatorSetup): string {
       padOf(setup, id).relay.energise(command.on, world.nowMs);
       return `${id} is switched ${command.on ? 'on' : 'off'}`;
   }
-}
-
-function connect(setup: EmulatorSetup, id: string, isThere: boolean): string {
-  const has = setup.wirings.get(id)?.connect(isThere) ?? false;
-  if (!has) throw new Error(`the board of ${id} has no INA219`);
-  setup.boards.find((board) => board.id === id)?.rewire();
-  return `the INA219 of ${id} is ${isThere ? 'connected' : 'disconnected'}`;
 }
 
 function put(setup: EmulatorSetup, id: string, pad: string): string {

@@ -47,7 +47,10 @@ export class BoardPort {
       },
       onFailure,
     });
-    board.onBytes = (bytes) => this.writeToHost(bytes);
+    board.onBytes = (bytes) => {
+      this.toHost += bytes.length;
+      this.pty.write(bytes);
+    };
   }
 
   /** Claims the path, or rejects with PortError. `plug` creates the port. */
@@ -95,10 +98,5 @@ export class BoardPort {
   destroy(): void {
     this.pty.destroy();
     this.portPath.release();
-  }
-
-  private writeToHost(bytes: Uint8Array): void {
-    this.toHost += bytes.length;
-    this.pty.write(bytes);
   }
 }

@@ -6,7 +6,7 @@ import type { Level, Pin } from '../../../hardware/board/board.ts';
 import { Arduino } from './mcu/arduino.ts';
 import { Flash } from './mcu/flash.ts';
 import type { World } from './physics/world.ts';
-import type { Inputs, Wiring } from './wiring/wiring.ts';
+import type { Wiring } from './wiring/wiring.ts';
 
 interface VirtualBoardOptions {
   readonly id: string;
@@ -29,12 +29,10 @@ export class VirtualBoard {
   private readonly world: World;
   private readonly memory: Flash;
   private arduino: Arduino | null = null;
-  private pins: ChangedInputs | null = null;
   /** The world time at which the board's clock was 0. A hang moves it later. */
   private bootMs = 0;
   private hangsSinceMs: number | null = null;
   private output: number[] = [];
-  private attached: number[] = [];
 
   constructor({ id, wiring, world, hex, bootLoader = null }: VirtualBoardOptions) {
     this.id = id;
@@ -42,10 +40,6 @@ export class VirtualBoard {
     this.world = world;
     this.memory = new Flash({ hex, bootLoader });
     this.powerOn();
-  }
-
-  get isPowered(): boolean {
-    return this.arduino !== null;
   }
 
   get hangs(): boolean {
@@ -59,11 +53,10 @@ export class VirtualBoard {
 
   powerOn(): void {
     if (this.arduino !== null) return;
-    const arduino = new Arduino({ flash: this.memory });
+    const arduino = new Arduino({ flash: this.memory, devices: this.wiring.devices });
     this.bootMs = this.world.nowMs;
     this.hangsSinceMs = null;
     this.output = [];
-    this.attached = [];
     arduino.onBytes = (bytes) => this.output.push(...bytes);
     const onOutput = (_pin: Pin, _state: Level | number | null, atMs: number) => {
       if (arduino === this.arduino) this.applyOutputs(this.bootMs + atMs);
@@ -71,14 +64,11 @@ export class VirtualBoard {
     arduino.onPin = onOutput;
     arduino.onDuty = onOutput;
     this.arduino = arduino;
-    this.pins = new ChangedInputs(arduino);
-    this.rewire();
     this.onStart();
   }
 
   powerOff(): void {
     this.arduino = null;
-    this.pins = null;
     this.output = [];
     this.hangsSinceMs = null;
     this.applyOutputs(this.world.nowMs);
@@ -116,51 +106,20 @@ export class VirtualBoard {
     if (!this.hangs) this.arduino?.feed(bytes);
   }
 
-  /** Reattaches the I2C devices after they have changed. */
-  rewire(): void {
-    const { arduino } = this;
-    if (arduino === null) return;
-    for (const address of this.attached) arduino.detach(address);
-    this.attached = [...this.wiring.devices.keys()];
-    for (const [address, device] of this.wiring.devices) arduino.attach(address, device);
-  }
-
   /** Updates the input pins from the world. */
   sense(): void {
-    if (this.pins !== null && !this.hangs) this.wiring.inputs(this.pins, this.world.nowMs);
+    if (this.arduino !== null && !this.hangs) this.wiring.inputs(this.arduino, this.world.nowMs);
   }
 
   /** Advances to a world time. */
   advance(toMs: number): void {
     if (!this.hangs) this.arduino?.advance(toMs - this.bootMs);
     if (this.output.length === 0) return;
-    const bytes = Uint8Array.from(this.output);
-    this.output = [];
-    this.onBytes(bytes);
+    this.onBytes(Uint8Array.from(this.output.splice(0)));
   }
 
   private applyOutputs(atMs: number): void {
     this.world.advance(atMs);
     this.wiring.outputs(this.arduino, this.world.nowMs);
-  }
-}
-
-/** Forwards only changed levels, because a repeated level would wake the firmware needlessly. */
-class ChangedInputs implements Inputs {
-  private readonly arduino: Arduino;
-  private readonly levels = new Map<Pin, Level | null>();
-
-  constructor(arduino: Arduino) {
-    this.arduino = arduino;
-  }
-
-  drive(pin: Pin, level: Level | null): void {
-    if (this.levels.get(pin) === level) return;
-    this.levels.set(pin, level);
-    this.arduino.drive(pin, level);
-  }
-
-  setVolts(pin: Pin, volts: number): void {
-    this.arduino.setVolts(pin, volts);
   }
 }

@@ -68,7 +68,7 @@ export class PortPath {
 
 function checkPath(path: string, setting: string): void {
   const folder = dirname(path);
-  if (!isFolder(folder)) {
+  if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory()) {
     throw new PortError(
       `cannot create ${path}: directory ${folder} not found; run mkdir -p ${folder}`,
     );
@@ -88,10 +88,6 @@ function checkPath(path: string, setting: string): void {
   if (!target.startsWith(PTYS)) {
     throw new PortError(`${path} already exists and is a symbolic link to ${target}; ${fix}`);
   }
-}
-
-function isFolder(path: string): boolean {
-  return statSync(path, { throwIfNoEntry: false })?.isDirectory() ?? false;
 }
 
 /** The lock is an abstract socket, which the kernel frees however this process exits. */

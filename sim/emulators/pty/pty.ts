@@ -57,10 +57,8 @@ export class Pty {
   async unplug(): Promise<void> {
     const { socat } = this;
     if (socat === null) return;
-    this.socat = null;
     const ended = new Promise((resolve) => socat.once('close', resolve));
-    this.leave();
-    socat.kill('SIGKILL');
+    this.destroy();
     await ended;
   }
 
@@ -105,7 +103,10 @@ export class Pty {
         this.device = device;
         isReady = true;
         onReady();
-      } else if (line.includes('starting data transfer loop')) this.open();
+      } else if (line.includes('starting data transfer loop')) {
+        this.isOpen = true;
+        this.listener.onOpen();
+      }
     });
     socat.once('error', ({ message }) => {
       lastLine = `${message}; install socat, which creates the virtual serial ports`;
@@ -123,11 +124,6 @@ export class Pty {
       onFail(error);
       this.listener.onFailure(error.message);
     });
-  }
-
-  private open(): void {
-    this.isOpen = true;
-    this.listener.onOpen();
   }
 
   private leave(): void {

@@ -9,9 +9,8 @@ import { CLOCK_HZ } from './chip.ts';
 import { Flash } from './flash.ts';
 import type { I2cDevice } from './i2c.ts';
 import { IdleDetector } from './idle.ts';
-import { MCUSR, Mcu } from './mcu.ts';
-import { Outputs } from './outputs.ts';
-import { channelOf, PINS, type PortBit, portBitOf } from './pins.ts';
+import { MCUSR, Mcu, NOTHING, type Output } from './mcu.ts';
+import { channelOf, PORT_BITS, type PortBit, portBitOf } from './pins.ts';
 
 export type { I2cDevice } from './i2c.ts';
 
@@ -31,6 +30,8 @@ type ArduinoOptions = Firmware & {
    * False executes idle loops instead of skipping them. This affects only the emulation's speed.
    */
   readonly skipIdle?: boolean;
+  /** The devices on the I2C bus, by address. The caller may change them at any time. */
+  readonly devices?: Map<number, I2cDevice>;
 };
 
 export class Arduino {
@@ -42,10 +43,10 @@ export class Arduino {
   onDuty: (pin: Pin, duty: number, atMs: number) => void = () => {};
   private readonly flash: Flash;
   private readonly skipIdle: boolean;
-  private readonly outputs: Outputs;
-  private readonly driven = new Map<string, Level>();
+  private readonly reported = new Map<Pin, Output>();
+  private readonly driven = new Map<string, Level | null>();
   private readonly volts: number[] = new Array<number>(ANALOG_CHANNELS).fill(0);
-  private readonly devices = new Map<number, I2cDevice>();
+  private readonly devices: Map<number, I2cDevice>;
   private mcu: Mcu;
   /** The cycles executed before the last reset. */
   private pastCycles = 0;
@@ -54,14 +55,7 @@ export class Arduino {
   constructor(options: ArduinoOptions) {
     this.flash = 'flash' in options ? options.flash : new Flash(options);
     this.skipIdle = options.skipIdle ?? true;
-    this.outputs = new Outputs(
-      PINS.map((pin) => [pin, portBitOf(pin)] as const),
-      (portBit) => this.mcu.output(portBit),
-      {
-        onPin: (pin, level) => this.onPin(pin, level, this.nowMs),
-        onDuty: (pin, duty) => this.onDuty(pin, duty, this.nowMs),
-      },
-    );
+    this.devices = options.devices ?? new Map();
     this.mcu = this.begin(POWER_ON);
   }
 
@@ -111,8 +105,9 @@ export class Arduino {
    */
   drive(pin: Pin, level: Level | null): void {
     const portBit = portBitOf(pin);
-    if (level === null) this.driven.delete(keyOf(portBit));
-    else this.driven.set(keyOf(portBit), level);
+    // A repeated level would wake the firmware needlessly.
+    if (this.driven.get(keyOf(portBit)) === level) return;
+    this.driven.set(keyOf(portBit), level);
     this.mcu.settleInputs(portBit.port);
   }
 
@@ -152,7 +147,11 @@ export class Arduino {
       resetFlags,
       driven: (portBit) => this.driven.get(keyOf(portBit)) ?? null,
       onByte: (byte) => this.onBytes(Uint8Array.of(byte)),
-      onOutput: (changed) => this.outputs.changed(changed),
+      onOutput: ({ port, bit }) => {
+        for (const [pin, portBit] of PORT_BITS)
+          if (portBit.port === port && (bit === undefined || portBit.bit === bit))
+            this.report(pin, this.mcu.output(portBit));
+      },
       onWatchdog: () => {
         this.wantsReset = WATCHDOG_RESET;
       },
@@ -168,7 +167,17 @@ export class Arduino {
     this.mcu = this.begin(flags);
     // A reset clears the registers, but not the RAM.
     this.mcu.chip.data.set(chip.data.subarray(RAM_START), RAM_START);
-    this.outputs.release();
+    for (const pin of PORT_BITS.keys()) this.report(pin, NOTHING);
+  }
+
+  private report(pin: Pin, { level, duty }: Output): void {
+    const reported = this.reported.get(pin) ?? NOTHING;
+    // During PWM the level is only momentary, so keep the last steady one.
+    const flickers = duty > 0 && duty < 1;
+    const now = { level: flickers ? reported.level : level, duty };
+    this.reported.set(pin, now);
+    if (now.level !== reported.level) this.onPin(pin, now.level, this.nowMs);
+    if (now.duty !== reported.duty) this.onDuty(pin, now.duty, this.nowMs);
   }
 }
 

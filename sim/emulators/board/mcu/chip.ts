@@ -20,6 +20,8 @@ const SLEEP_ENABLE = 1;
 const SREG = 0x5f;
 const INTERRUPTS = 0x80;
 
+export type Interrupt = Parameters<CPU['setInterruptFlag']>[0];
+
 interface ClockEvent {
   readonly atCycle: number;
   readonly act: () => void;

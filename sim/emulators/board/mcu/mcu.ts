@@ -16,8 +16,7 @@ import { Chip } from './chip.ts';
 import type { Flash } from './flash.ts';
 import { type I2cDevice, makeBus } from './i2c.ts';
 import type { IdleDetector } from './idle.ts';
-import type { Output } from './outputs.ts';
-import type { Port, PortBit } from './pins.ts';
+import { type Port, type PortBit, portBitOf } from './pins.ts';
 import { SelfProgramming } from './self-programming.ts';
 import { TIMERS, Timer } from './timer.ts';
 import { Usart } from './usart.ts';
@@ -25,16 +24,20 @@ import { Watchdog } from './watchdog.ts';
 
 export const MCUSR = 0x54;
 
-const REGISTERS = { B: portBConfig, C: portCConfig, D: portDConfig, twiConfig } as const;
+const REGISTERS = { B: portBConfig, C: portCConfig, D: portDConfig } as const;
 const PORTS = ['B', 'C', 'D'] as const;
 
 const TWI_ENABLED = 0x04;
 
 /** SDA and SCL. */
-const I2C_WIRES: readonly PortBit[] = [
-  { port: 'C', bit: 4 },
-  { port: 'C', bit: 5 },
-];
+const I2C_WIRES = ['A4', 'A5'].map(portBitOf);
+
+export interface Output {
+  /** Null if the pin is an input. */
+  readonly level: Level | null;
+  /** 0 to 1. Always 0 for an input. */
+  readonly duty: number;
+}
 
 interface McuOptions {
   readonly flash: Flash;
@@ -102,9 +105,7 @@ export class Mcu {
 
   /** Updates the ADC after a voltage has changed. */
   setVolts(): void {
-    for (const [channel, volts] of this.options.volts.entries()) {
-      this.adc.channelValues[channel] = volts;
-    }
+    Object.assign(this.adc.channelValues, this.options.volts);
   }
 
   output(portBit: PortBit): Output {
@@ -130,6 +131,6 @@ export class Mcu {
   }
 }
 
-const NOTHING: Output = { level: null, duty: 0 };
+export const NOTHING: Output = { level: null, duty: 0 };
 const LOW: Output = { level: 'low', duty: 0 };
 const HIGH: Output = { level: 'high', duty: 1 };

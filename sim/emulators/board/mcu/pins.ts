@@ -10,18 +10,14 @@ export interface PortBit {
 }
 
 /** All pins, in the order of their Firmata numbers. */
-export const PINS: readonly Pin[] = [
-  ...Array.from({ length: 14 }, (_, number) => `D${number}`),
-  ...Array.from({ length: 6 }, (_, number) => `A${number}`),
-];
-
-const PORT_BITS: ReadonlyMap<Pin, PortBit> = new Map(
-  PINS.map((pin, number) => [pin, numbered(number)]),
+export const PORT_BITS: ReadonlyMap<Pin, PortBit> = new Map(
+  Array.from({ length: 20 }, (_, number) => numbered(number)),
 );
 
-function numbered(number: number): PortBit {
-  if (number < 8) return { port: 'D', bit: number };
-  return number < 14 ? { port: 'B', bit: number - 8 } : { port: 'C', bit: number - 14 };
+function numbered(number: number): [Pin, PortBit] {
+  if (number < 8) return [`D${number}`, { port: 'D', bit: number }];
+  if (number < 14) return [`D${number}`, { port: 'B', bit: number - 8 }];
+  return [`A${number - 14}`, { port: 'C', bit: number - 14 }];
 }
 
 export function portBitOf(pin: Pin): PortBit {

@@ -8,9 +8,9 @@
  * clock.
  */
 
-import type { Chip } from './chip.ts';
+import type { Chip, Interrupt } from './chip.ts';
 import { type CountSequence, countAt, nextMatch, nextOverflow } from './counter.ts';
-import type { PortBit } from './pins.ts';
+import { type PortBit, portBitOf } from './pins.ts';
 
 interface TimerWiring {
   readonly bits: 8 | 16;
@@ -34,14 +34,6 @@ const NEVER = Number.POSITIVE_INFINITY;
 /** Bit positions of the flags, the same in TIFR and TIMSK. Compare B follows compare A. */
 const OVERFLOW = 0;
 const COMPARE_A = 1;
-
-interface TimerInterrupt {
-  readonly address: number;
-  readonly flagRegister: number;
-  readonly flagMask: number;
-  readonly enableRegister: number;
-  readonly enableMask: number;
-}
 
 interface Mode {
   readonly pwm: boolean;
@@ -70,7 +62,7 @@ export class Timer {
   private readonly wiring: TimerWiring;
   /** Called when the duty of an output may have changed. */
   private readonly onOutput: (portBit: PortBit) => void;
-  private readonly interrupts: readonly TimerInterrupt[];
+  private readonly interrupts: readonly Interrupt[];
   private readonly max: number;
   /** The temporary high byte for 16-bit register access. */
   private highByte = 0;
@@ -291,10 +283,7 @@ export const TIMERS: readonly TimerWiring[] = [
     TIFR: 0x35,
     TIMSK: 0x6e,
     interrupts: [0x20, 0x1c, 0x1e],
-    outputs: [
-      { port: 'D', bit: 6 },
-      { port: 'D', bit: 5 },
-    ],
+    outputs: [portBitOf('D6'), portBitOf('D5')],
   },
   {
     bits: 16,
@@ -308,10 +297,7 @@ export const TIMERS: readonly TimerWiring[] = [
     TIFR: 0x36,
     TIMSK: 0x6f,
     interrupts: [0x1a, 0x16, 0x18],
-    outputs: [
-      { port: 'B', bit: 1 },
-      { port: 'B', bit: 2 },
-    ],
+    outputs: [portBitOf('D9'), portBitOf('D10')],
   },
   {
     bits: 8,
@@ -325,9 +311,6 @@ export const TIMERS: readonly TimerWiring[] = [
     TIFR: 0x37,
     TIMSK: 0x70,
     interrupts: [0x12, 0x0e, 0x10],
-    outputs: [
-      { port: 'B', bit: 3 },
-      { port: 'D', bit: 3 },
-    ],
+    outputs: [portBitOf('D11'), portBitOf('D3')],
   },
 ];

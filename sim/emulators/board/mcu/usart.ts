@@ -6,7 +6,7 @@
  * Bytes travel in both directions at the baud rate that the firmware has set.
  */
 
-import type { Chip } from './chip.ts';
+import type { Chip, Interrupt } from './chip.ts';
 
 const UCSRA = 0xc0;
 const UCSRB = 0xc1;
@@ -32,30 +32,15 @@ const EIGHT_BITS = 0x06;
 
 const FIFO_BYTES = 2;
 
-const RECEIVED = {
-  address: 0x24,
-  flagRegister: UCSRA,
-  flagMask: RXC,
-  enableRegister: UCSRB,
-  enableMask: 0x80,
-  // This interrupt and the next stay pending as long as their flag is set.
-  constant: true,
-};
-const EMPTY = {
-  address: 0x26,
-  flagRegister: UCSRA,
-  flagMask: UDRE,
-  enableRegister: UCSRB,
-  enableMask: 0x20,
-  constant: true,
-};
-const SENT = {
-  address: 0x28,
-  flagRegister: UCSRA,
-  flagMask: TXC,
-  enableRegister: UCSRB,
-  enableMask: 0x40,
-};
+/** An interrupt has the same bit in UCSRA and UCSRB. A `constant` one is pending while its flag is set. */
+function interruptOf(address: number, bit: number, constant: boolean): Interrupt {
+  const flag = { flagRegister: UCSRA, flagMask: bit };
+  return { address, ...flag, enableRegister: UCSRB, enableMask: bit, constant };
+}
+
+const RECEIVED = interruptOf(0x24, RXC, true);
+const EMPTY = interruptOf(0x26, UDRE, true);
+const SENT = interruptOf(0x28, TXC, false);
 
 export class Usart {
   /** Received bytes lost because the firmware did not read them in time. */

@@ -13,14 +13,10 @@ const FLAP_MS = 90;
 const EPSILON = 1e-6;
 
 export class Contact {
+  fault: ContactFault | null = null;
   private isTouched = false;
   private changedMs = Number.NEGATIVE_INFINITY;
-  private broken: ContactFault | null = null;
   private brokenMs = 0;
-
-  get fault(): ContactFault | null {
-    return this.broken;
-  }
 
   touch(touched: boolean, nowMs: number): void {
     if (touched === this.isTouched) return;
@@ -30,35 +26,29 @@ export class Contact {
 
   /** Injects a fault. Null clears it. */
   break(fault: ContactFault | null, nowMs: number): void {
-    this.broken = fault;
+    this.fault = fault;
     this.brokenMs = nowMs;
   }
 
   /** The state at the pin, including bounces. */
   isClosed(nowMs: number): boolean {
-    if (this.broken !== null) return this.settled(nowMs);
+    if (this.fault !== null) return this.settled(nowMs);
     const turns = BOUNCES_MS.filter((ms) => this.changedMs + ms <= nowMs).length;
     return turns % 2 === 0 ? this.isTouched : !this.isTouched;
   }
 
   /** The state without bounces. */
   settled(nowMs: number): boolean {
-    switch (this.broken) {
-      case null:
-        return this.isTouched;
-      case 'flapping':
-        return this.flaps(nowMs) % 2 === 0;
-      default:
-        return this.broken === 'closed';
-    }
+    if (this.fault === 'flapping') return this.flaps(nowMs) % 2 === 0;
+    return this.fault === null ? this.isTouched : this.fault === 'closed';
   }
 
   /** The time of the next change at the pin, unless `touch` is called first. */
   nextMs(nowMs: number): number {
-    if (this.broken === 'flapping') {
+    if (this.fault === 'flapping') {
       return this.brokenMs + (this.flaps(nowMs) + 1) * FLAP_MS;
     }
-    if (this.broken !== null) return Number.POSITIVE_INFINITY;
+    if (this.fault !== null) return Number.POSITIVE_INFINITY;
     const bounce = BOUNCES_MS.find((ms) => this.changedMs + ms > nowMs);
     return bounce === undefined ? Number.POSITIVE_INFINITY : this.changedMs + bounce;
   }

@@ -15,18 +15,14 @@ const STARTS = 6;
 
 export class Motor {
   /** From -1 (full reverse) to 1 (full forward). */
-  private turn = 0;
+  power = 0;
   private sinceMs = Number.NEGATIVE_INFINITY;
   private isHeld = false;
 
-  get power(): number {
-    return this.turn;
-  }
-
   drive(power: number, nowMs: number): void {
     // Only a change of direction causes a new inrush.
-    if (Math.sign(power) !== Math.sign(this.turn)) this.sinceMs = nowMs;
-    this.turn = power;
+    if (Math.sign(power) !== Math.sign(this.power)) this.sinceMs = nowMs;
+    this.power = power;
   }
 
   /** Stalls or releases the motor. A release causes a new inrush. */
@@ -38,13 +34,13 @@ export class Motor {
 
   /** The current drawn, regardless of direction. */
   amps(nowMs: number): number {
-    if (this.isHeld) return STALL_AMPS * Math.abs(this.turn);
+    if (this.isHeld) return STALL_AMPS * Math.abs(this.power);
     const started = Math.exp(-(nowMs - this.sinceMs) / START_MS);
-    return (FREE_AMPS + (STALL_AMPS - FREE_AMPS) * started) * Math.abs(this.turn);
+    return (FREE_AMPS + (STALL_AMPS - FREE_AMPS) * started) * Math.abs(this.power);
   }
 
   /** Whether the inrush current is still decaying. */
   isStarting(nowMs: number): boolean {
-    return this.turn !== 0 && !this.isHeld && nowMs - this.sinceMs < STARTS * START_MS;
+    return this.power !== 0 && !this.isHeld && nowMs - this.sinceMs < STARTS * START_MS;
   }
 }

@@ -10,19 +10,11 @@ const DROP_OUT_MS = 5;
 export type RelayFault = 'welded' | 'dead';
 
 export class Relay {
+  /** When the armature finishes moving. Infinite while it is at rest. */
+  nextMs = Number.POSITIVE_INFINITY;
   private isOn = false;
   private isAttracted = false;
-  /** When the armature finishes moving. Infinite while it is at rest. */
-  private arrivesMs = Number.POSITIVE_INFINITY;
   private broken: RelayFault | null = null;
-
-  get isCoilOn(): boolean {
-    return this.isOn;
-  }
-
-  get fault(): RelayFault | null {
-    return this.broken;
-  }
 
   /** Whether current can flow. */
   get isClosed(): boolean {
@@ -30,15 +22,11 @@ export class Relay {
     return this.isAttracted;
   }
 
-  get nextMs(): number {
-    return this.arrivesMs;
-  }
-
   energise(on: boolean, nowMs: number): void {
     if (on === this.isOn) return;
     this.isOn = on;
-    if (on === this.isAttracted) this.arrivesMs = Number.POSITIVE_INFINITY;
-    else this.arrivesMs = nowMs + (on ? PULL_IN_MS : DROP_OUT_MS);
+    if (on === this.isAttracted) this.nextMs = Number.POSITIVE_INFINITY;
+    else this.nextMs = nowMs + (on ? PULL_IN_MS : DROP_OUT_MS);
   }
 
   break(fault: RelayFault | null): void {
@@ -46,8 +34,8 @@ export class Relay {
   }
 
   advance(nowMs: number): void {
-    if (this.arrivesMs > nowMs) return;
+    if (this.nextMs > nowMs) return;
     this.isAttracted = this.isOn;
-    this.arrivesMs = Number.POSITIVE_INFINITY;
+    this.nextMs = Number.POSITIVE_INFINITY;
   }
 }

@@ -34,54 +34,42 @@ const EPSILON_MM = 1e-9;
 
 export class Track {
   readonly lengthMm: number;
+  stand: DockState = { at: 'outside' };
+  distanceMm: number;
+  /** Whether the robot is pushing against another one that occupies the pad. */
+  bumps = false;
   private readonly enter: () => Entrance;
-  private dockState: DockState = { at: 'outside' };
-  private mm: number;
   /** In millimetres per millisecond, positive towards the pad. */
   private speed = 0;
-  private isBlocked = false;
   private isTouching = false;
 
   constructor({ lengthMm, enter }: TrackOptions) {
     this.lengthMm = lengthMm;
     this.enter = enter;
-    this.mm = lengthMm;
-  }
-
-  get distanceMm(): number {
-    return this.mm;
-  }
-
-  get stand(): DockState {
-    return this.dockState;
+    this.distanceMm = lengthMm;
   }
 
   /** The pad whose contacts the robot touches, or null. */
   get touches(): string | null {
-    return this.dockState.at === 'pad' && this.isTouching ? this.dockState.pad : null;
-  }
-
-  /** Whether the robot is pushing against another one that occupies the pad. */
-  get bumps(): boolean {
-    return this.isBlocked;
+    return this.stand.at === 'pad' && this.isTouching ? this.stand.pad : null;
   }
 
   /** Whether the robot is stalled against another robot or the end stop. */
   get isHeld(): boolean {
-    return this.isBlocked || (this.speed > 0 && this.dockState.at === 'pad' && this.mm === 0);
+    return this.bumps || (this.speed > 0 && this.stand.at === 'pad' && this.distanceMm === 0);
   }
 
   /** Must be set repeatedly, because a blocked mouth may have become free. */
   set speedMmPerMs(towardsPad: number) {
     this.speed = towardsPad;
-    if (towardsPad <= 0) this.isBlocked = false;
-    else if (this.dockState.at === 'outside' && this.mm <= MOUTH_MM + EPSILON_MM) this.pass();
+    if (towardsPad <= 0) this.bumps = false;
+    else if (this.stand.at === 'outside' && this.distanceMm <= MOUTH_MM + EPSILON_MM) this.pass();
   }
 
   /** The time until the robot reaches the next mark on the track, or infinity. */
   get untilNextMs(): number {
-    const { mm, speed } = this;
-    if (speed === 0 || this.isBlocked) return Number.POSITIVE_INFINITY;
+    const { distanceMm: mm, speed } = this;
+    if (speed === 0 || this.bumps) return Number.POSITIVE_INFINITY;
     const marks = [0, CONTACT_MM, MOUTH_MM].filter((mark) =>
       speed > 0 ? mark < mm - EPSILON_MM : mark > mm + EPSILON_MM,
     );
@@ -91,34 +79,35 @@ export class Track {
 
   /** Drives for at most `untilNextMs`. */
   advance(ms: number): void {
-    if (this.speed === 0 || this.isBlocked) return;
-    const moved = this.mm - this.speed * ms;
-    this.mm = Math.min(this.lengthMm, Math.max(0, snapped(moved)));
+    if (this.speed === 0 || this.bumps) return;
+    const moved = this.distanceMm - this.speed * ms;
+    this.distanceMm = Math.min(this.lengthMm, Math.max(0, snapped(moved)));
     // Exactly at the edge, an arriving robot touches and a leaving one does not.
-    this.isTouching = this.mm < CONTACT_MM || (this.mm === CONTACT_MM && this.speed > 0);
-    if (this.mm !== MOUTH_MM) return;
-    if (this.speed < 0) this.dockState = { at: 'outside' };
-    else if (this.dockState.at === 'outside') this.pass();
+    this.isTouching =
+      this.distanceMm < CONTACT_MM || (this.distanceMm === CONTACT_MM && this.speed > 0);
+    if (this.distanceMm !== MOUTH_MM) return;
+    if (this.speed < 0) this.stand = { at: 'outside' };
+    else if (this.stand.at === 'outside') this.pass();
   }
 
   /** Moves a working robot away from or towards the pads, but never into a mouth. */
   wander(mm: number): void {
-    if (this.dockState.at !== 'outside') return;
-    this.mm = Math.min(this.lengthMm, Math.max(MOUTH_MM, this.mm + mm));
+    if (this.stand.at !== 'outside') return;
+    this.distanceMm = Math.min(this.lengthMm, Math.max(MOUTH_MM, this.distanceMm + mm));
   }
 
   /** Places the robot on a pad by hand, or in the work area if `pad` is null. */
   put(pad: string | null): void {
-    this.isBlocked = false;
-    this.dockState = pad === null ? { at: 'outside' } : { at: 'pad', pad };
-    this.mm = pad === null ? this.lengthMm : 0;
+    this.bumps = false;
+    this.stand = pad === null ? { at: 'outside' } : { at: 'pad', pad };
+    this.distanceMm = pad === null ? this.lengthMm : 0;
     this.isTouching = pad !== null;
   }
 
   private pass(): void {
     const entrance = this.enter();
-    this.isBlocked = entrance.at === 'blocked';
-    if (entrance.at !== 'blocked') this.dockState = entrance;
+    this.bumps = entrance.at === 'blocked';
+    if (entrance.at !== 'blocked') this.stand = entrance;
   }
 }
 

@@ -46,45 +46,34 @@ interface WorldOptions {
   readonly onChange: (change: Change, atMs: number) => void;
 }
 
-interface Seen {
-  contact: boolean;
-  left: number;
-  right: number;
-  charging: boolean;
-  stand: string;
-  bumps: boolean;
-  empty: boolean;
-}
+/** What was last reported about a robot or a pad. A pad uses only `relay` and `contact`. */
+const AT_START = {
+  relay: false,
+  contact: false,
+  motors: '0 0',
+  stand: 'outside null',
+  charging: false,
+  bumps: false,
+  empty: false,
+};
+
+type Seen = typeof AT_START;
 
 export class World {
   readonly robots: readonly Robot[];
   readonly pads: readonly Pad[];
   bumps = 0;
+  nowMs: number;
   private readonly onChange: WorldOptions['onChange'];
-  private readonly seenRobots: Seen[];
-  private readonly seenPads: { relay: boolean; contact: boolean }[];
-  private atMs: number;
+  private readonly seen = new Map<Robot | Pad, Seen>();
 
   constructor({ robots, pads, nowMs, onChange }: WorldOptions) {
     const enter = (robot: Robot) => this.enter(robot);
     this.robots = robots.map((options) => new Robot({ ...options, enter }, nowMs));
     this.pads = pads.map((options) => new Pad(options, nowMs));
     this.onChange = onChange;
-    this.atMs = nowMs;
-    this.seenRobots = this.robots.map(() => ({
-      contact: false,
-      left: 0,
-      right: 0,
-      charging: false,
-      stand: 'outside',
-      bumps: false,
-      empty: false,
-    }));
-    this.seenPads = this.pads.map(() => ({ relay: false, contact: false }));
-  }
-
-  get nowMs(): number {
-    return this.atMs;
+    this.nowMs = nowMs;
+    for (const part of [...this.robots, ...this.pads]) this.seen.set(part, { ...AT_START });
   }
 
   /** The time of the next spontaneous change. Always in the future. */
@@ -96,11 +85,11 @@ export class World {
 
   /** Advances to this time. A time in the past has no effect. */
   advance(toMs: number): void {
-    while (this.atMs < toMs) {
-      const stepMs = Math.min(toMs, Math.max(this.nextMs, this.atMs + MIN_STEP_MS));
+    while (this.nowMs < toMs) {
+      const stepMs = Math.min(toMs, Math.max(this.nextMs, this.nowMs + MIN_STEP_MS));
       for (const pad of this.pads) pad.advance(stepMs);
       for (const robot of this.robots) robot.advance(stepMs);
-      this.atMs = stepMs;
+      this.nowMs = stepMs;
       this.settle();
     }
   }
@@ -109,14 +98,15 @@ export class World {
   settle(): void {
     for (const pad of this.pads) {
       pad.settle();
-      pad.contact.touch(this.robotOn(pad) !== null, this.atMs);
+      pad.contact.touch(this.robotOn(pad) !== null, this.nowMs);
     }
     for (const robot of this.robots) {
-      robot.dock.touch(robot.track.touches !== null, this.atMs);
+      robot.dock.touch(robot.track.touches !== null, this.nowMs);
       const pad = this.pads.find(({ id }) => id === robot.track.touches);
       robot.supply = pad?.supplyFor(robot.battery.spec.fullVolts) ?? null;
     }
-    this.emitChanges();
+    for (const pad of this.pads) this.emitPadChanges(pad);
+    for (const robot of this.robots) this.emitRobotChanges(robot);
   }
 
   robotOn(pad: Pad): Robot | null {
@@ -125,7 +115,7 @@ export class World {
 
   /** The current through a pad's contacts. */
   padAmps(pad: Pad): number {
-    const taken = this.robotOn(pad)?.flow(this.atMs).supplyAmps ?? 0;
+    const taken = this.robotOn(pad)?.flow(this.nowMs).supplyAmps ?? 0;
     return pad.amps(taken);
   }
 
@@ -146,70 +136,52 @@ export class World {
     );
   }
 
-  private emitChanges(): void {
-    const { atMs } = this;
-    for (const [index, pad] of this.pads.entries()) {
-      const seen = this.seenPads[index]!;
-      const { isClosed } = pad.relay;
-      if (isClosed !== seen.relay) {
-        seen.relay = isClosed;
-        this.onChange({ event: 'relay', board: pad.id, closed: isClosed }, atMs);
-      }
-      const closed = pad.contact.settled(atMs);
-      if (closed !== seen.contact) {
-        seen.contact = closed;
-        this.onChange({ event: 'contact', board: pad.id, closed }, atMs);
-      }
-    }
-    for (const [index, robot] of this.robots.entries()) {
-      this.emitRobotChanges(robot, this.seenRobots[index]!);
-    }
+  /** Notes a value, and returns whether it differs from the last one. */
+  private changes<Key extends keyof Seen>(part: Robot | Pad, key: Key, value: Seen[Key]): boolean {
+    const seen = this.seen.get(part)!;
+    const before = seen[key];
+    seen[key] = value;
+    return value !== before;
   }
 
-  private emitRobotChanges(robot: Robot, seen: Seen): void {
-    const { atMs } = this;
-    const { id, track, battery } = robot;
+  private emitPadChanges(pad: Pad): void {
+    const { nowMs, onChange } = this;
+    const { id: board, relay, contact } = pad;
+    if (this.changes(pad, 'relay', relay.isClosed))
+      onChange({ event: 'relay', board, closed: relay.isClosed }, nowMs);
+    const closed = contact.settled(nowMs);
+    if (this.changes(pad, 'contact', closed)) onChange({ event: 'contact', board, closed }, nowMs);
+  }
+
+  private emitRobotChanges(robot: Robot): void {
+    const { nowMs, onChange } = this;
+    const { id: board, track, battery } = robot;
     const { stand } = track;
     const [left, right] = [percentOf(robot.left), percentOf(robot.right)];
-    if (left !== seen.left || right !== seen.right) {
-      seen.left = left;
-      seen.right = right;
-      this.onChange({ event: 'motors', board: id, left, right }, atMs);
-    }
-    const standing = stand.at === 'outside' ? stand.at : `${stand.at} ${stand.pad}`;
-    if (standing !== seen.stand) {
-      seen.stand = standing;
-      const pad = stand.at === 'outside' ? null : stand.pad;
-      this.onChange({ event: 'stand', board: id, at: stand.at, pad }, atMs);
-    }
-    const closed = robot.dock.settled(atMs);
-    if (closed !== seen.contact) {
-      seen.contact = closed;
-      this.onChange({ event: 'contact', board: id, closed }, atMs);
-    }
-    const charging = robot.isCharging(atMs);
-    if (charging !== seen.charging) {
-      seen.charging = charging;
+    if (this.changes(robot, 'motors', `${left} ${right}`))
+      onChange({ event: 'motors', board, left, right }, nowMs);
+    const pad = stand.at === 'outside' ? null : stand.pad;
+    if (this.changes(robot, 'stand', `${stand.at} ${pad}`))
+      onChange({ event: 'stand', board, at: stand.at, pad }, nowMs);
+    const closed = robot.dock.settled(nowMs);
+    if (this.changes(robot, 'contact', closed))
+      onChange({ event: 'contact', board, closed }, nowMs);
+    const on = robot.isCharging(nowMs);
+    if (this.changes(robot, 'charging', on)) {
       const percent = Math.round(battery.charge * 1000) / 10;
-      this.onChange(
-        { event: 'charging', board: id, pad: track.touches, on: charging, percent },
-        atMs,
-      );
+      onChange({ event: 'charging', board, pad: track.touches, on, percent }, nowMs);
     }
-    if (track.bumps !== seen.bumps) {
-      seen.bumps = track.bumps;
-      if (track.bumps) this.emitBump(robot);
-    }
-    const empty = battery.charge === 0;
-    if (empty && !seen.empty) this.onChange({ event: 'empty', board: id }, atMs);
-    seen.empty = empty;
+    if (this.changes(robot, 'bumps', track.bumps) && track.bumps) this.emitBump(robot);
+    const isEmpty = battery.charge === 0;
+    if (this.changes(robot, 'empty', isEmpty) && isEmpty)
+      onChange({ event: 'empty', board }, nowMs);
   }
 
   private emitBump(robot: Robot): void {
     this.bumps += 1;
     const pad = robot.aim ?? this.pads[0]?.id ?? '';
     const into = this.standsAt(pad)?.id ?? '';
-    this.onChange({ event: 'bump', board: robot.id, into }, this.atMs);
+    this.onChange({ event: 'bump', board: robot.id, into }, this.nowMs);
   }
 }
 

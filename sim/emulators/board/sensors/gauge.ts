@@ -16,10 +16,6 @@ export class Gauge {
   private broken: GaugeFault | null = null;
   private heldVolts = 0;
 
-  get fault(): GaugeFault | null {
-    return this.broken;
-  }
-
   /** A stuck sensor shows no noise either. */
   get isStuck(): boolean {
     return this.broken === 'stuck';

@@ -27,7 +27,7 @@ export interface Inputs {
 
 export interface Wiring {
   /** The devices currently on the I2C bus, by address. */
-  readonly devices: ReadonlyMap<number, I2cDevice>;
+  readonly devices: Map<number, I2cDevice>;
   /** `pins` is null while the board has no power. The world must be at `nowMs`. */
   outputs(pins: Outputs | null, nowMs: number): void;
   inputs(pins: Inputs, nowMs: number): void;

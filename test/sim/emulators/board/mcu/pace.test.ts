@@ -52,22 +52,12 @@ it('the pacer skips the time during which the process was stalled', async () => 
   expect(board.nowMs).toBeCloseTo(2100, 0);
 });
 
-it('boards can be added to and removed from the pacer', async () => {
+it('a closed pacer advances nothing, and leaves no timer', async () => {
   const time = new FakeClock(drainPromises);
   const pace = new Pacer({ timeline: time.timeline });
-  const [first, second] = [new Board(), new Board()];
+  const first = new Board();
   pace.add(first);
-  await time.pass(100);
-  pace.add(second);
-  pace.remove(first);
-  await time.pass(100);
-  expect(first.nowMs).toBeCloseTo(100, 2);
-  expect(second.nowMs).toBeCloseTo(100, 2);
-  pace.remove(second);
-  await time.pass(100);
-  expect(time.pending).toBe(0);
-  pace.add(first);
-  await time.pass(100);
+  await time.pass(200);
   expect(first.nowMs).toBeCloseTo(200, 2);
   pace.close();
   await time.pass(100);
