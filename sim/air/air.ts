@@ -6,14 +6,13 @@
  */
 
 import type { RadioProfile, SwitchedProfile } from '../../src/radio/profile.ts';
-import type { Timeline } from '../../src/radio/timeline.ts';
 import { Channel } from './channel.ts';
 import { CopyDelivery } from './copies.ts';
-import type { AirPorts, DecisionSource } from './decisions.ts';
+import type { AirPorts } from './decisions.ts';
 import { CALM, type Impairments } from './impairments.ts';
 import { LINK, Links } from './links.ts';
 import { Stalls } from './stalls.ts';
-import type { AirListener, Sending, Transmission } from './transmission.ts';
+import type { Sending, Transmission } from './transmission.ts';
 
 interface AirOptions extends AirPorts {
   readonly profile: RadioProfile;
@@ -24,11 +23,7 @@ interface AirOptions extends AirPorts {
 const MAX_QUEUED_FRAMES = 1000;
 
 export class Air {
-  private readonly profile: RadioProfile;
-  private readonly stations: number;
-  private readonly timeline: Timeline;
-  private readonly decisions: DecisionSource;
-  private readonly listener: AirListener;
+  private readonly options: AirOptions;
   private readonly links: Links;
   private readonly copies: CopyDelivery;
   /** Null on a switched medium, where links are independent. */
@@ -43,7 +38,7 @@ export class Air {
   slowMs = 0;
 
   constructor(given: AirOptions) {
-    const { profile, stations, timeline, decisions, listener } = given;
+    const { profile, stations, listener } = given;
     const options: AirOptions = {
       ...given,
       listener: {
@@ -52,22 +47,15 @@ export class Air {
         onUnsent: (from, bytes, reason) => listener.onUnsent(from, bytes, reason),
       },
     };
-    this.profile = profile;
-    this.stations = stations;
-    this.timeline = timeline;
-    this.decisions = decisions;
-    this.listener = listener;
-    this.links = new Links(stations, profile.receivedDbm, profile.sensitivityDbm);
-    const { links } = this;
-    const copies = new CopyDelivery({
-      ...options,
-      impairments: { ...CALM, ...options.impairments },
-    });
+    const links = new Links(stations, profile.receivedDbm, profile.sensitivityDbm);
+    const copies = new CopyDelivery(options, { ...CALM, ...options.impairments });
+    this.options = given;
+    this.links = links;
     this.copies = copies;
     this.channel =
       profile.medium === 'shared' ? new Channel({ ...options, profile, links, copies }) : null;
     const pattern = profile.medium === 'switched' ? profile.stalls : null;
-    this.stalls = pattern ? new Stalls({ pattern, stations, timeline, decisions }) : null;
+    this.stalls = pattern ? new Stalls({ ...options, pattern }) : null;
     this.arrivalsMs = new Float64Array(stations);
   }
 
@@ -83,24 +71,19 @@ export class Air {
   /** Hands a frame to the station's modem. The caller must not modify `bytes` afterwards. */
   send(from: number, bytes: Uint8Array): void {
     this.check(from);
-    const { profile, channel, stalls } = this;
+    const { channel, stalls } = this;
+    const { profile, listener } = this.options;
     if (bytes.length > profile.mtuBytes) {
-      this.listener.onUnsent(from, bytes, 'too-long');
+      listener.onUnsent(from, bytes, 'too-long');
       return;
     }
-    const sending: Sending = {
-      number: this.sent,
-      from,
-      bytes,
-      startMs: Number.NaN,
-      endMs: Number.NaN,
-    };
-    this.sent += 1;
+    const number = this.sent++;
+    const sending: Sending = { number, from, bytes, startMs: Number.NaN, endMs: Number.NaN };
     if (profile.medium === 'shared') channel?.send(sending);
     else if (stalls?.isStalled(from))
       stalls.hold(from, {
         release: () => this.forward(sending, profile),
-        drop: () => this.listener.onUnsent(from, bytes, 'power-off'),
+        drop: () => listener.onUnsent(from, bytes, 'power-off'),
       });
     else this.forward(sending, profile);
   }
@@ -114,7 +97,7 @@ export class Air {
 
   /** Whether `to` can hear `from` at all. */
   reaches(from: number, to: number): boolean {
-    return this.links.states[from * this.stations + to] === LINK.up;
+    return this.links.states[from * this.options.stations + to] === LINK.up;
   }
 
   /** Sets the gain of a directed link: 0 is the profile's power, -Infinity is out of range. */
@@ -149,15 +132,16 @@ export class Air {
 
   /** Sends over a switched medium. All receivers get the frame at once, as from a broker. */
   private forward(sending: Sending, { hopMs, jitterMs, copiesPerSecond }: SwitchedProfile): void {
-    const { timeline, arrivalsMs } = this;
+    const { arrivalsMs } = this;
+    const { timeline } = this.options;
     const { from } = sending;
     sending.startMs = timeline.nowMs;
     sending.endMs = timeline.nowMs;
     let atMs = timeline.nowMs + hopMs;
     if (copiesPerSecond) {
-      const frameMs = (1000 * (this.stations - 1)) / copiesPerSecond;
+      const frameMs = (1000 * (this.options.stations - 1)) / copiesPerSecond;
       if (this.drainedAtMs - timeline.nowMs >= MAX_QUEUED_FRAMES * frameMs) {
-        this.listener.onUnsent(from, sending.bytes, 'queue-full');
+        this.options.listener.onUnsent(from, sending.bytes, 'queue-full');
         return;
       }
       this.drainedAtMs = Math.max(this.drainedAtMs, timeline.nowMs) + frameMs;
@@ -165,7 +149,7 @@ export class Air {
     }
     if (jitterMs) {
       // Cubed, because most frames are quick and a few need retries.
-      const fraction = this.decisions.fraction('jitter', sending, from);
+      const fraction = this.options.decisions.fraction('jitter', sending, from);
       atMs = Math.max(atMs + jitterMs * fraction * fraction * fraction, arrivalsMs[from]!);
       arrivalsMs[from] = atMs;
     }
@@ -176,19 +160,21 @@ export class Air {
     if (this.stalls?.isStalled(to))
       this.stalls.hold(to, {
         release: () => this.handOver(to, bytes, transmission),
-        drop: () => this.listener.onLost(to, transmission, 'deaf'),
+        drop: () => this.options.listener.onLost(to, transmission, 'deaf'),
       });
     else this.handOver(to, bytes, transmission);
   }
 
   private handOver(to: number, bytes: Uint8Array, transmission: Transmission): void {
-    const { timeline, listener, slowMs } = this;
+    const { slowMs } = this;
+    const { timeline, listener } = this.options;
     if (slowMs === 0) listener.onHear(to, bytes, transmission);
     else timeline.at(timeline.nowMs + slowMs, () => listener.onHear(to, bytes, transmission));
   }
 
   private deliver(transmission: Transmission): void {
-    const { copies, listener, stations } = this;
+    const { copies } = this;
+    const { listener, stations } = this.options;
     const { states } = this.links;
     const { from, bytes } = transmission;
     const first = from * stations;
@@ -205,9 +191,9 @@ export class Air {
 
   /** An out-of-range number would silently index another link. */
   private check(station: number): void {
-    if (!(Number.isInteger(station) && station >= 0 && station < this.stations)) {
+    if (!(Number.isInteger(station) && station >= 0 && station < this.options.stations)) {
       throw new RangeError(
-        `station ${station} does not exist: the stations are numbered 0 to ${this.stations - 1}`,
+        `station ${station} does not exist: the stations are numbered 0 to ${this.options.stations - 1}`,
       );
     }
   }

@@ -22,7 +22,10 @@ interface ChannelOptions extends AirPorts {
 export class Channel implements ChannelPort {
   private readonly options: ChannelOptions;
   private readonly reception: Reception;
-  private readonly buffers: ReceiveBuffers;
+  /** By station: when the UART of its modem has passed on all received frames. */
+  private readonly drainedMs: Float64Array;
+  /** The time that a UART needs for a full receive buffer. */
+  private readonly roomMs: number;
   private readonly dutyCycle: DutyCycle | null;
   private readonly transmitters: readonly Transmitter[];
   /** By station: its current transmission. */
@@ -35,7 +38,8 @@ export class Channel implements ChannelPort {
     const { uart } = profile;
     this.options = options;
     this.reception = new Reception(stations, links, milliwatts(profile.captureDb), profile.syncMs);
-    this.buffers = new ReceiveBuffers(stations, uartMs(uart.bitsPerSecond, uart.bufferBytes));
+    this.drainedMs = new Float64Array(stations);
+    this.roomMs = uartMs(uart.bitsPerSecond, uart.bufferBytes);
     this.dutyCycle = profile.dutyCycle ? new DutyCycle(stations, profile.dutyCycle) : null;
     const { dutyCycle } = this;
     this.transmitters = Array.from(
@@ -82,7 +86,7 @@ export class Channel implements ChannelPort {
     }
     this.downMs[station] = timeline.nowMs;
     this.reception.forget(station);
-    this.buffers.forget(station);
+    this.drainedMs[station] = 0;
     this.transmitters[station]!.powerOff();
     if (flight !== null) {
       this.reportLosses(flight);
@@ -101,7 +105,8 @@ export class Channel implements ChannelPort {
   }
 
   /**
-   * Passes the frame over each receiver's UART. One event serves all receivers whose UART is free.
+   * Passes the frame over each receiver's UART, which may be slower than the air and has a limited
+   * buffer. One event serves all receivers whose UART is free.
    */
   private handOver(flight: Flight): void {
     const { profile, stations, timeline } = this.options;
@@ -110,9 +115,13 @@ export class Channel implements ChannelPort {
     const durationMs = frameUartMs(profile, transmission.bytes.length);
     for (let to = 0; to < stations; to += 1) {
       if (marks[to] !== MARK.heard) continue;
-      const handedMs = this.buffers.pass(to, endMs, durationMs);
-      if (handedMs === null) marks[to] = MARK.overrun;
-      else if (handedMs > endMs + durationMs) {
+      const handedMs = Math.max(endMs, this.drainedMs[to]!) + durationMs;
+      if (handedMs - endMs > this.roomMs) {
+        marks[to] = MARK.overrun;
+        continue;
+      }
+      this.drainedMs[to] = handedMs;
+      if (handedMs > endMs + durationMs) {
         marks[to] = MARK.later;
         timeline.at(handedMs, () => this.deliverLate(to, transmission));
       }
@@ -146,34 +155,5 @@ export class Channel implements ChannelPort {
       const reason = MARK_REASONS[marks[to]!]!;
       if (reason !== null) listener.onLost(to, transmission, reason);
     }
-  }
-}
-
-/**
- * The receive side of the modems. Each passes frames one at a time over its UART, which may be
- * slower than the air, and has a limited buffer.
- */
-class ReceiveBuffers {
-  /** By station: when its UART has drained. */
-  private readonly freeMs: Float64Array;
-  private readonly roomMs: number;
-
-  /** `roomMs`: time that the UART needs for a full buffer. */
-  constructor(stations: number, roomMs: number) {
-    this.freeMs = new Float64Array(stations);
-    this.roomMs = roomMs;
-  }
-
-  /** Returns when a frame that is ready at `readyMs` has crossed the UART; null on overrun. */
-  pass(station: number, readyMs: number, uartMs: number): number | null {
-    const startMs = Math.max(readyMs, this.freeMs[station]!);
-    if (startMs + uartMs - readyMs > this.roomMs) return null;
-    this.freeMs[station] = startMs + uartMs;
-    return startMs + uartMs;
-  }
-
-  /** Empties the station's buffer after a power loss. */
-  forget(station: number): void {
-    this.freeMs[station] = 0;
   }
 }

@@ -1,33 +1,21 @@
 /** Applies the impairments to each received copy of a frame: loss, corruption, delay, duplication. */
 
-import type { Timeline } from '../../src/radio/timeline.ts';
-import type { AirPorts, DecisionSource, FrameFault } from './decisions.ts';
-import type { Burst } from './impairments.ts';
-import { type Impairments, isCalm } from './impairments.ts';
-import type { AirListener, Transmission } from './transmission.ts';
-
-interface CopyDeliveryOptions extends AirPorts {
-  readonly impairments: Impairments;
-}
+import type { AirPorts, FrameFault } from './decisions.ts';
+import { type Burst, type Impairments, isCalm } from './impairments.ts';
+import type { Transmission } from './transmission.ts';
 
 export class CopyDelivery {
   impairments: Impairments;
-  private readonly stations: number;
-  private readonly timeline: Timeline;
-  private readonly decisions: DecisionSource;
-  private readonly listener: AirListener;
+  private readonly ports: AirPorts;
   private burst: BurstLinks | null = null;
   /** By station: bytes that its modem holds back until the next frame. */
   private readonly held: (Uint8Array | null)[];
   private heldCount = 0;
 
-  constructor({ stations, timeline, decisions, listener, impairments }: CopyDeliveryOptions) {
-    this.stations = stations;
-    this.timeline = timeline;
-    this.decisions = decisions;
-    this.listener = listener;
+  constructor(ports: AirPorts, impairments: Impairments) {
+    this.ports = ports;
     this.impairments = impairments;
-    this.held = Array.from({ length: stations }, () => null);
+    this.held = Array.from({ length: ports.stations }, () => null);
   }
 
   /** Whether copies may bypass `deliver` and go straight to the listener. */
@@ -39,7 +27,7 @@ export class CopyDelivery {
   deliver(to: number, transmission: Transmission): void {
     const { impairments } = this;
     if (this.occurs('lose', transmission, to, this.lossOf(transmission, to))) {
-      this.listener.onLost(to, transmission, 'struck');
+      this.ports.listener.onLost(to, transmission, 'struck');
       return;
     }
     if (this.occurs('double', transmission, to, impairments.duplication)) {
@@ -52,8 +40,9 @@ export class CopyDelivery {
     }
     const mayHold = this.held[to] === null;
     if (mayHold && this.occurs('merge', transmission, to, impairments.merges)) {
-      this.hold(to, bytes);
-      this.listener.onLost(to, transmission, 'merged');
+      this.held[to] = bytes;
+      this.heldCount += 1;
+      this.ports.listener.onLost(to, transmission, 'merged');
       return;
     }
     this.hear(to, bytes, transmission);
@@ -68,9 +57,9 @@ export class CopyDelivery {
   private lossOf(transmission: Transmission, to: number): number {
     const { loss, burst } = this.impairments;
     if (burst === null) return loss;
-    this.burst ??= new BurstLinks(this.stations);
-    const link = transmission.from * this.stations + to;
-    const fraction = this.decisions.fraction('burst', transmission, to);
+    this.burst ??= new BurstLinks(this.ports.stations);
+    const link = transmission.from * this.ports.stations + to;
+    const fraction = this.ports.decisions.fraction('burst', transmission, to);
     return 1 - (1 - loss) * (1 - this.burst.lossOfNext(link, burst, fraction));
   }
 
@@ -78,22 +67,23 @@ export class CopyDelivery {
     const { cuts, flips } = this.impairments;
     let { bytes } = transmission;
     if (this.occurs('cut', transmission, to, cuts)) {
-      bytes = cutShort(bytes, this.decisions.fraction('cut', transmission, to));
+      bytes = cutShort(bytes, this.ports.decisions.fraction('cut', transmission, to));
     }
     if (this.occurs('flip', transmission, to, flips)) {
-      bytes = flipBit(bytes, this.decisions.fraction('flip', transmission, to));
+      bytes = flipBit(bytes, this.ports.decisions.fraction('flip', transmission, to));
     }
     return bytes;
   }
 
   private hear(to: number, bytes: Uint8Array, transmission: Transmission): void {
     const held = this.held[to]!;
-    if (held === null) {
-      this.listener.onHear(to, bytes, transmission);
-      return;
-    }
     this.forget(to);
-    this.listener.onHear(to, concatFrames(held, bytes), transmission);
+    // A modem without framing joins two frames when it misses the gap between them.
+    this.ports.listener.onHear(
+      to,
+      held ? Uint8Array.from([...held, ...bytes]) : bytes,
+      transmission,
+    );
   }
 
   private hearLater(
@@ -102,14 +92,10 @@ export class CopyDelivery {
     transmission: Transmission,
     purpose: 'double' | 'delay',
   ): void {
-    const lateMs = this.decisions.fraction(purpose, transmission, to) * this.impairments.lateMs;
-    const { timeline } = this;
+    const lateMs =
+      this.ports.decisions.fraction(purpose, transmission, to) * this.impairments.lateMs;
+    const { timeline } = this.ports;
     timeline.at(timeline.nowMs + lateMs, () => this.hear(to, bytes, transmission));
-  }
-
-  private hold(to: number, bytes: Uint8Array): void {
-    this.held[to] = bytes;
-    this.heldCount += 1;
   }
 
   private occurs(
@@ -118,7 +104,9 @@ export class CopyDelivery {
     to: number,
     probability: number,
   ): boolean {
-    return probability > 0 && this.decisions.occurs(frameFault, transmission, to, probability);
+    return (
+      probability > 0 && this.ports.decisions.occurs(frameFault, transmission, to, probability)
+    );
   }
 }
 
@@ -133,14 +121,6 @@ function flipBit(bytes: Uint8Array, fraction: number): Uint8Array {
 /** A prefix that lacks at least one byte, as after losing the signal mid-frame. */
 function cutShort(bytes: Uint8Array, fraction: number): Uint8Array {
   return bytes.slice(0, Math.floor(fraction * bytes.length));
-}
-
-/** Joins two frames, as a modem without framing does when it misses the gap between them. */
-function concatFrames(first: Uint8Array, second: Uint8Array): Uint8Array {
-  const glued = new Uint8Array(first.length + second.length);
-  glued.set(first);
-  glued.set(second, first.length);
-  return glued;
 }
 
 /**

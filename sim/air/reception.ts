@@ -170,20 +170,12 @@ export class Reception {
 
   /** Whether a receiver locks on to a frame that begins now. */
   private locksOn({ transmission }: Flight, to: number, sumMw: number): boolean {
-    const locked = this.lockedOn(to);
-    if (locked === null) return true;
+    const lock = this.locks[to];
+    const locked = this.active.find((other) => other.transmission.number === lock)?.transmission;
+    if (!locked) return true;
     if (transmission.startMs - locked.startMs >= this.syncMs) return false;
     const powerMw = this.links.powersMw[transmission.from * this.stations + to]!;
     return powerMw >= this.captureRatio * (sumMw - powerMw);
-  }
-
-  private lockedOn(station: number): Transmission | null {
-    const number = this.locks[station];
-    if (number === NO_LOCK) return null;
-    for (const { transmission } of this.active) {
-      if (transmission.number === number) return transmission;
-    }
-    return null;
   }
 }
 

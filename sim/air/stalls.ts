@@ -7,8 +7,7 @@
  * stalls. A stall costs no event unless a frame meets it.
  */
 import type { StallPattern } from '../../src/radio/profile.ts';
-import type { Timeline } from '../../src/radio/timeline.ts';
-import type { DecisionSource } from './decisions.ts';
+import type { AirPorts } from './decisions.ts';
 
 /** A frame that waits for the end of a stall. */
 interface HeldFrame {
@@ -17,11 +16,8 @@ interface HeldFrame {
   drop(): void;
 }
 
-interface StallsOptions {
+interface StallsOptions extends AirPorts {
   readonly pattern: StallPattern;
-  readonly stations: number;
-  readonly timeline: Timeline;
-  readonly decisions: DecisionSource;
 }
 
 interface Connection {
