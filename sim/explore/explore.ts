@@ -10,11 +10,8 @@ interface Counterexample {
   readonly path: readonly string[];
 }
 
-export interface RoundResult {
+export interface RoundResult extends Readonly<Progress> {
   readonly round: Round;
-  readonly states: number;
-  readonly transitions: number;
-  readonly depth: number;
   /** Distinct steps that the real handlers took. */
   readonly steps: number;
   /** The bound was searched to its end, or up to a violation. */
@@ -43,7 +40,7 @@ export function searchRound(round: Round, options: ExploreOptions): RoundResult 
     states,
     transitions,
     depth,
-    steps: model.locals.counts.steps,
+    steps: model.locals.to.length,
     complete: result.complete || violations.length > 0,
     violations: violations.map(({ promise, path }) => ({
       promise,

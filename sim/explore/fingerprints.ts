@@ -10,18 +10,14 @@ const MIN_SLOTS = 1 << 16;
 const MAX_LOAD = 0.6;
 
 export class Fingerprints {
+  /** How many different fingerprints are held. */
+  size = 0;
   #slots = MIN_SLOTS;
   #table = new Int32Array(2 * MIN_SLOTS);
-  #size = 0;
   /** Pending fingerprints, two integers each, and how many of these integers were consumed. */
   readonly #noted: number[] = [];
   #read = 0;
   #touched = 0;
-
-  /** How many different fingerprints are held. */
-  get size(): number {
-    return this.#size;
-  }
 
   /** Queues the fingerprint of the first `length` integers of `state` for `addNoted`. */
   note(state: Int32Array, length: number): void {
@@ -59,8 +55,8 @@ export class Fingerprints {
       this.#read = 0;
     }
     if (!insert(this.#table, this.#slots, low, high)) return false;
-    this.#size += 1;
-    if (this.#size > this.#slots * MAX_LOAD) this.#grow();
+    this.size += 1;
+    if (this.size > this.#slots * MAX_LOAD) this.#grow();
     return true;
   }
 

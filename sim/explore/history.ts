@@ -136,10 +136,7 @@ export class Histories {
 
   #intern(history: History): number {
     const key = JSON.stringify(history);
-    const known = this.#ids.get(key);
-    if (known !== undefined) return known;
-    this.#ids.set(key, this.#histories.length);
-    return this.#histories.push(history) - 1;
+    return this.#ids.getOrInsertComputed(key, () => this.#histories.push(history) - 1);
   }
 }
 

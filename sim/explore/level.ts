@@ -9,22 +9,19 @@ const CHUNK_LENGTH = 1 << 20;
 const END_OF_CHUNK = -1;
 
 export class Level {
+  /** How many states the level holds. */
+  count = 0;
   #chunks: Int32Array[] = [];
   #used = 0;
   #at = CHUNK_LENGTH;
-  #count = 0;
-  readonly #views = new Views();
-
-  /** How many states the level holds. */
-  get count(): number {
-    return this.#count;
-  }
+  /** One array for each length of state, so that handing out a state allocates nothing. */
+  readonly #views: Int32Array[] = [];
 
   /** Forgets the states and keeps the memory. */
   clear(): void {
     this.#used = 0;
     this.#at = CHUNK_LENGTH;
-    this.#count = 0;
+    this.count = 0;
   }
 
   /**
@@ -40,7 +37,7 @@ export class Level {
     chunk[at++] = length;
     for (let from = 0; from < length; from += 1) chunk[at++] = state[from]!;
     this.#at = at;
-    this.#count += 1;
+    this.count += 1;
   }
 
   /**
@@ -50,10 +47,13 @@ export class Level {
   eachState(visit: (state: Int32Array) => boolean): void {
     for (let index = 0, seen = 0; index < this.#used; index += 1) {
       const chunk = this.#chunks[index]!;
-      for (let at = 0; at < CHUNK_LENGTH && seen < this.#count; seen += 1) {
+      for (let at = 0; at < CHUNK_LENGTH && seen < this.count; seen += 1) {
         const length = chunk[at]!;
         if (length === END_OF_CHUNK) break;
-        if (!visit(this.#views.copy(chunk, at + 1, length))) return;
+        this.#views[length] ??= new Int32Array(length);
+        const view = this.#views[length]!;
+        for (let to = 0; to < length; to += 1) view[to] = chunk[at + 1 + to]!;
+        if (!visit(view)) return;
         at += length + 1;
       }
     }
@@ -66,21 +66,5 @@ export class Level {
     if (this.#used === this.#chunks.length) this.#chunks.push(new Int32Array(CHUNK_LENGTH));
     this.#used += 1;
     this.#at = 0;
-  }
-}
-
-/** One array for each length of state, so that handing out a state allocates nothing. */
-class Views {
-  #ofLength: Int32Array[] = [];
-
-  /** @returns the `length` integers from `from` on, in an array that the next call overwrites */
-  copy(source: Int32Array, from: number, length: number): Int32Array {
-    let view = this.#ofLength[length];
-    if (view === undefined) {
-      view = new Int32Array(length);
-      this.#ofLength[length] = view;
-    }
-    for (let at = 0; at < length; at += 1) view[at] = source[from + at]!;
-    return view;
   }
 }

@@ -70,7 +70,7 @@ export const CAN = {
 } as const;
 
 export class Locals {
-  readonly #configs: readonly MemberConfig[];
+  readonly #config: Omit<MemberConfig, 'self'>;
   readonly #bounds: Bounds;
   readonly #values = new Values();
   readonly #said = new Values();
@@ -107,14 +107,9 @@ export class Locals {
   /** By step: the number of its `effects`, or 0. */
   readonly did: number[] = [];
 
-  constructor(configs: readonly MemberConfig[], bounds: Bounds) {
-    this.#configs = configs;
+  constructor(config: Omit<MemberConfig, 'self'>, bounds: Bounds) {
+    this.#config = config;
     this.#bounds = bounds;
-  }
-
-  /** Distinct states of members, and distinct steps that the real handlers took. */
-  get counts(): { locals: number; steps: number } {
-    return { locals: this.#locals.length, steps: this.to.length };
   }
 
   /** The real member in that state, until the next step; null while it is down. */
@@ -218,9 +213,9 @@ export class Locals {
   /** Starts an incarnation. Each member's first one is kept for restoring all later states. */
   #startIncarnation(local: Local): Restorable<Incarnation> {
     const { self, disk, guard } = local;
-    const config = this.#configs[self]!;
+    const config = this.#config;
     const roster = { ...config.roster, pads: config.roster.pads.map((pad) => ({ ...pad, guard })) };
-    const member = new Member({ ...config, roster }, disk, seedOf(self, disk));
+    const member = new Member({ ...config, roster, self }, disk, seedOf(self, disk));
     const born = new Restorable(this.#values, new Incarnation(self, member, local, this.#bounds));
     this.#incarnations[self] ??= born;
     return born;
@@ -288,7 +283,7 @@ export class Locals {
   }
 
   #precomputeRepairs(running: Incarnation | null, { self, disk }: Local): void {
-    const first = this.#configs[self]!.roster;
+    const first = this.#config.roster;
     const history = disk.changes ?? [];
     this.positions.push(
       running?.position ?? {

@@ -25,8 +25,11 @@ export interface Model {
 }
 
 export interface Progress {
+  /** Distinct states, including the initial one. */
   states: number;
+  /** Transitions, including those to visited states. */
   transitions: number;
+  /** Steps from the start to the state that is furthest away. */
   depth: number;
 }
 
@@ -41,13 +44,7 @@ interface SearchLimits {
   onProgress?: (progress: Progress) => void;
 }
 
-interface SearchResult {
-  /** Distinct states, including the initial one. */
-  states: number;
-  /** Transitions, including those to visited states. */
-  transitions: number;
-  /** Steps from the start to the state that is furthest away. */
-  depth: number;
+interface SearchResult extends Progress {
   /** The first violation of each invariant, shortest first. Violating states are not expanded. */
   violations: Violation[];
   /** Whether all states within `maxDepth` were visited, without `maxStates` or `stopAtFirst`. */
@@ -106,21 +103,18 @@ class Search {
       if (this.#met.size > before) this.#depth += 1;
       firstOfLevel = before;
     }
-    return {
-      states: this.#met.size,
-      transitions: this.#transitions,
-      depth: this.#depth,
-      violations: this.#violations,
-      complete: !this.#cut,
-    };
+    return { ...this.#progress(), violations: this.#violations, complete: !this.#cut };
   }
 
   /** Expands all states of the current level, which contains no violating states. */
   #leaveLevel(firstOfLevel: number): void {
     const { maxStates = Number.POSITIVE_INFINITY, onProgress } = this.#limits;
     let parent = firstOfLevel;
-    const emit = (action: number, next: Int32Array, length: number): void =>
-      this.#reach(parent, action, next, length);
+    const emit = (action: number, next: Int32Array, length: number): void => {
+      this.#met.note(next, length);
+      this.#reached.push(next, length);
+      this.#steps.push(parent, action);
+    };
     this.#here.eachState((state) => {
       while (this.#actions.at(parent) === BROKEN) parent += 1;
       this.#model.successors(state, emit);
@@ -131,12 +125,6 @@ class Search {
       return !this.#cut;
     });
     this.#meetReached();
-  }
-
-  #reach(parent: number, action: number, state: Int32Array, length: number): void {
-    this.#met.note(state, length);
-    this.#reached.push(state, length);
-    this.#steps.push(parent, action);
   }
 
   #meetReached(): void {

@@ -10,7 +10,6 @@
 import {
   dockedLeaseOf,
   hasController,
-  type MemberConfig,
   type Roster,
   type Timing,
 } from '../../src/protocol/index.ts';
@@ -110,27 +109,17 @@ export class SwarmModel implements Model {
   constructor(bounds: Bounds) {
     this.bounds = bounds;
     this.roster = {
-      robots: Array.from({ length: bounds.robots }, (_, robot) => ({
-        id: `r${robot + 1}`,
-        rank: robot + 1,
+      robots: Array.from({ length: bounds.robots }, (_, at) => ({
+        id: `r${at + 1}`,
+        rank: at + 1,
       })),
       pads: [{ id: 'p1', guard: bounds.guard }],
     };
     this.members = bounds.robots + Number(hasController(bounds));
-    const { roster } = this;
     const timing = timingOf(bounds);
     this.#waitMs = dockedLeaseOf(timing) + AFTER_QUARANTINE_MS;
-    const configs = Array.from(
-      { length: this.members },
-      (_, self): MemberConfig => ({
-        roster,
-        timing,
-        self,
-        maxOvertakes: MAX_OVERTAKES,
-        undockMs: 0,
-      }),
-    );
-    this.locals = new Locals(configs, bounds);
+    const config = { roster: this.roster, timing, maxOvertakes: MAX_OVERTAKES, undockMs: 0 };
+    this.locals = new Locals(config, bounds);
     this.#draft = new Draft(AT.members + this.members);
   }
 
@@ -157,10 +146,7 @@ export class SwarmModel implements Model {
 
   /** Interns a time. */
   time(ms: number): number {
-    const known = this.#times.get(ms);
-    if (known !== undefined) return known;
-    this.#times.set(ms, this.#timesMs.length);
-    return this.#timesMs.push(ms) - 1;
+    return this.#times.getOrInsertComputed(ms, () => this.#timesMs.push(ms) - 1);
   }
 
   violation(state: Int32Array): string | null {
@@ -240,13 +226,8 @@ export class SwarmModel implements Model {
   /** An operator's new disks, swarm files, holds and voted roster changes. */
   #upkeep(state: Int32Array, asleep: number, emit: Emit): void {
     const { can, changeable } = this.locals;
-    const offer = (by: number, input: number, cost: number, action = actionOf(input, by)): void => {
-      if (remainingBudget(state[AT.upkeep]!, cost) === 0) return;
-      this.#take(state, 1 << by, input);
-      this.#begin(state, -1, 1 << by);
-      this.#draft.spend(AT.upkeep, cost);
-      emit(action, this.#draft.row, this.#draft.length);
-    };
+    const offer = (by: number, input: number, cost: number, action?: number): void =>
+      this.#act(state, by, input, AT.upkeep, cost, emit, action);
     for (let by = 0; by < this.members; by += 1) {
       const local = state[AT.members + by]!;
       offer(by, ACTION.newDisk, NEW_DISK);
@@ -263,17 +244,12 @@ export class SwarmModel implements Model {
   /** An operator's repairs and joins, on robots that have handled their due timers. */
   #repairs(state: Int32Array, emit: Emit): void {
     const { can, earliestMs, repairable } = this.locals;
-    const force = (by: number, input: number, cost: number, action: number): void => {
-      if (remainingBudget(state[AT.repairs]!, cost) === 0) return;
-      this.#take(state, 1 << by, input);
-      this.#begin(state, -1, 1 << by);
-      this.#draft.spend(AT.repairs, cost);
-      emit(action, this.#draft.row, this.#draft.length);
-    };
+    const force = (by: number, input: number, cost: number, action?: number): void =>
+      this.#act(state, by, input, AT.repairs, cost, emit, action);
     for (let by = 0; by < this.bounds.robots; by += 1) {
       const local = state[AT.members + by]!;
       if (earliestMs[local]! <= this.#timesMs[state[AT.time]!]!) continue;
-      if (can[local]! & CAN.join) force(by, ACTION.join, JOIN, actionOf(ACTION.join, by));
+      if (can[local]! & CAN.join) force(by, ACTION.join, JOIN);
       for (let robot = 0; robot < this.bounds.robots; robot += 1)
         if ((repairable[local]! >> robot) & 1)
           force(by, actionOf(ACTION.repair, robot), REPAIR, rosterAction(ACTION.repair, by, robot));
@@ -311,9 +287,6 @@ export class SwarmModel implements Model {
   /** Transitions that a member or its body initiates. */
   #memberSteps(state: Int32Array, asleep: number, emit: Emit): void {
     const nowMs = this.#timesMs[state[AT.time]!]!;
-    const crashes = remainingBudget(state[AT.budgets]!, CRASH);
-    const requests = remainingBudget(state[AT.more]!, REQUEST);
-    const releases = remainingBudget(state[AT.more]!, RELEASE);
     for (let member = 0; member < this.members; member += 1) {
       const local = state[AT.members + member]!;
       const can = this.locals.can[local]!;
@@ -321,35 +294,34 @@ export class SwarmModel implements Model {
         this.#act(state, member, ACTION.start, 0, 0, emit);
         continue;
       }
-      if (crashes > 0) this.#act(state, member, ACTION.crash, CRASH, 0, emit);
+      this.#act(state, member, ACTION.crash, AT.budgets, CRASH, emit);
       if (this.locals.earliestMs[local]! <= nowMs)
         this.#act(state, member, ACTION.tick, 0, 0, emit);
       if ((asleep >> member) & 1) continue;
-      if (can & CAN.want && requests > 0) this.#act(state, member, ACTION.want, 0, REQUEST, emit);
+      if (can & CAN.want) this.#act(state, member, ACTION.want, AT.more, REQUEST, emit);
       if (can & CAN.dock) this.#act(state, member, ACTION.dock, 0, 0, emit);
       if (can & CAN.leave) this.#act(state, member, ACTION.leave, 0, 0, emit);
       if (can & CAN.sayOffPad) this.#act(state, member, ACTION.offPad, 0, 0, emit);
-      if (can & CAN.failDisk && remainingBudget(state[AT.more]!, FAILED_DISK) > 0)
-        this.#act(state, member, ACTION.failDisk, 0, FAILED_DISK, emit);
-      if (can & CAN.release && releases > 0)
-        this.#act(state, member, ACTION.release, 0, RELEASE, emit);
+      if (can & CAN.failDisk) this.#act(state, member, ACTION.failDisk, AT.more, FAILED_DISK, emit);
+      if (can & CAN.release) this.#act(state, member, ACTION.release, AT.more, RELEASE, emit);
     }
   }
 
-  /** Emits one member's action, which is charged to the two words of budgets. */
+  /** Emits one member's action, if its `cost` is 0 or is left in that `word` of budgets. */
   #act(
     state: Int32Array,
     member: number,
-    kind: number,
+    input: number,
+    word: number,
     cost: number,
-    costMore: number,
     emit: Emit,
+    action = actionOf(input, member),
   ): void {
-    this.#take(state, 1 << member, kind);
+    if (cost !== 0 && remainingBudget(state[word]!, cost) === 0) return;
+    this.#take(state, 1 << member, input);
     this.#begin(state, -1, 1 << member);
-    this.#draft.spend(AT.budgets, cost);
-    this.#draft.spend(AT.more, costMore);
-    emit(actionOf(kind, member), this.#draft.row, this.#draft.length);
+    this.#draft.spend(word, cost);
+    emit(action, this.#draft.row, this.#draft.length);
   }
 
   #deliveries(state: Int32Array, asleep: number, emit: Emit): void {
@@ -436,15 +408,15 @@ export class SwarmModel implements Model {
     for (let member = 0; members >> member !== 0; member += 1) {
       if (!((members >> member) & 1)) continue;
       const step = this.#steps[member]!;
-      draft.set(AT.members + member, to[step]!);
+      draft.row[AT.members + member] = to[step]!;
       const isAdmitted =
         untilMs[to[step]!]! > nowMs && untilMs[state[AT.members + member]!]! <= nowMs;
       if (isAdmitted && intrudes(member, this.#positions(draft.row), nowMs))
-        draft.set(AT.history, this.#histories.after(draft.at(AT.history), [BROKEN.exclusion]));
+        draft.row[AT.history] = this.#histories.after(draft.row[AT.history]!, [BROKEN.exclusion]);
       const did = this.locals.did[step]!;
       if (did === 0) continue;
       const { sends, facts } = this.locals.effects(did);
-      if (facts !== 0) draft.set(AT.history, this.#historyAfter(draft.at(AT.history), facts));
+      if (facts !== 0) draft.row[AT.history] = this.#historyAfter(draft.row[AT.history]!, facts);
       for (const message of sends) draft.addCopy(copyCode(message, ALL));
     }
   }
@@ -473,7 +445,7 @@ export class SwarmModel implements Model {
         seen.push(atMs);
         const target = this.time(atMs);
         this.#draft.begin(state, -1);
-        this.#draft.set(AT.time, target);
+        this.#draft.row[AT.time] = target;
         this.#draft.spend(AT.budgets, TIME_OUT);
         this.#draft.spend(AT.more, sleepers * FREEZE);
         emit(actionOf(ACTION.pass, target), this.#draft.row, this.#draft.length);
@@ -491,20 +463,12 @@ function bitCount(mask: number): number {
 class Draft {
   /** Where the frames begin in a row. */
   readonly #first: number;
-  #row = new Int32Array(256);
-  #length = 0;
+  /** Only the first `length` integers count, and only until the next change. */
+  row = new Int32Array(256);
+  length = 0;
 
   constructor(first: number) {
     this.#first = first;
-  }
-
-  /** The row; only the first `length` integers count, and only until the next change. */
-  get row(): Int32Array {
-    return this.#row;
-  }
-
-  get length(): number {
-    return this.#length;
   }
 
   /** Starts from `state` without the frame at index `without` (-1 for none). */
@@ -512,37 +476,29 @@ class Draft {
     this.#makeRoom(state.length);
     let length = 0;
     for (let at = 0; at < state.length; at += 1)
-      if (at !== without) this.#row[length++] = state[at]!;
-    this.#length = length;
-  }
-
-  at(index: number): number {
-    return this.#row[index]!;
-  }
-
-  set(index: number, value: number): void {
-    this.#row[index] = value;
+      if (at !== without) this.row[length++] = state[at]!;
+    this.length = length;
   }
 
   /** Subtracts from a word of budgets. */
   spend(index: number, amount: number): void {
-    this.#row[index]! -= amount;
+    this.row[index]! -= amount;
   }
 
   /** Inserts a frame or a copy among those in flight, in sorted order. */
   addCopy(copy: number): void {
-    this.#makeRoom(this.#length + 1);
-    const row = this.#row;
-    let at = this.#length;
+    this.#makeRoom(this.length + 1);
+    const row = this.row;
+    let at = this.length;
     for (; at > this.#first && row[at - 1]! > copy; at -= 1) row[at] = row[at - 1]!;
     row[at] = copy;
-    this.#length += 1;
+    this.length += 1;
   }
 
   #makeRoom(length: number): void {
-    if (this.#row.length >= length) return;
+    if (this.row.length >= length) return;
     const larger = new Int32Array(2 * length);
-    larger.set(this.#row);
-    this.#row = larger;
+    larger.set(this.row);
+    this.row = larger;
   }
 }
