@@ -1,5 +1,4 @@
 /** Follows one dock and its lane by the rovers' true positions and charge. */
-import type { FloorFailure } from './failure.ts';
 import { SLOW_STEP_MS } from './room.ts';
 import type { Rover } from './rover.ts';
 
@@ -163,4 +162,23 @@ export class DockWatch {
         `${blockers.join(' and ')} blocked ${pad} for a minute without an alarm`,
       );
   }
+}
+
+/** The ways in which a run on the floor fails (docs/reference/floor.md). */
+export interface FloorFailure {
+  readonly code:
+    | 'contact-in-lane'
+    | 'contact'
+    | 'sent-onto-robot'
+    | 'waits-in-lane'
+    | 'blocked-without-alarm'
+    | 'battery-empty'
+    | 'never-charged'
+    | 'motors-after-stop'
+    | 'wrong-report'
+    | 'program-error';
+  readonly atSeconds: number;
+  /** The one that is most likely at fault comes first. */
+  readonly robots: readonly string[];
+  readonly text: string;
 }

@@ -1,6 +1,11 @@
 /** Judges a run by the engine's contacts and the true charge, and not by what robots report. */
-import { type DockFindings, DockWatch, type Handover, type Intentions } from './dock-watch.ts';
-import type { FloorFailure } from './failure.ts';
+import {
+  type DockFindings,
+  DockWatch,
+  type FloorFailure,
+  type Handover,
+  type Intentions,
+} from './dock-watch.ts';
 import { type Collision, type Room, SLOW_STEP_MS } from './room.ts';
 import type { Rover } from './rover.ts';
 

@@ -16,10 +16,9 @@ import { FrameCodec, MAX_FRAME_BYTES } from '../../src/wire/frame.ts';
 import { Link } from '../../src/wire/link.ts';
 import type { ServiceFrameKind } from '../../src/wire/service-frames.ts';
 import { jsonRoundTrip, matchesRecord, type UnstampedRecord, withoutStamp } from './compare.ts';
-import { inputOf, serviceFrameOf, withDefaults } from './inputs.ts';
-import type { Line } from './line.ts';
+import { inputOf, isOwnServiceFrame, serviceFrameOf, withDefaults } from './inputs.ts';
+import type { Line } from './lines.ts';
 import { withNamedFields } from './older-messages.ts';
-import { isOwnServiceFrame } from './service-frames.ts';
 
 /** A point where the code deviates from the trace. */
 export interface Difference {
@@ -113,7 +112,8 @@ export class IncarnationReplay {
     );
     const { next } = this;
     if (!next) {
-      this.handleExtraOutput(got);
+      // A killed process may not have written its last records.
+      if (this.after) this.differ(this.after, got);
       return;
     }
     const expected = this.translateIds(withoutStamp(next.record));
@@ -151,11 +151,6 @@ export class IncarnationReplay {
         field === 'sender' || INDEX_FIELDS.has(field) ? [field, known(value)] : [field, value],
       ),
     );
-  }
-
-  /** A killed process may not have written its last records. */
-  private handleExtraOutput(got: UnstampedRecord): void {
-    if (this.after) this.differ(this.after, got);
   }
 
   private differ({ number, record }: Line, got: UnstampedRecord | null): void {

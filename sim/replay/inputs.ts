@@ -3,17 +3,22 @@
  * the outputs that those inputs caused.
  */
 
+import { isObject } from '../../src/common/json.ts';
 import { MAX_ROBOTS, type Message, memberCount, type Roster } from '../../src/protocol/index.ts';
 import type { RoleInput } from '../../src/roles/index.ts';
 import { parseFrameName } from '../../src/runtime/frame-name.ts';
 import type { TraceRecord } from '../../src/runtime/trace.ts';
 import { decodeBody, encodeBody } from '../../src/wire/codec.ts';
-import type { Frame } from '../../src/wire/frame.ts';
-import type { Line } from './line.ts';
+import type { Frame, FrameHeader } from '../../src/wire/frame.ts';
+import {
+  ADMINISTRATOR,
+  isServiceFrame,
+  NEWCOMER,
+  type ServiceFrame,
+} from '../../src/wire/service-frames.ts';
+import { type Line, TraceError } from './lines.ts';
 import { withNamedFields } from './older-messages.ts';
-import { isOwnServiceFrame, readServiceFrame, withBytes } from './service-frames.ts';
 import { validateInput } from './shapes.ts';
-import { TraceError } from './trace-error.ts';
 
 type ReplayInput =
   | { readonly type: 'frame'; readonly frame: Frame; readonly bytes: number }
@@ -59,10 +64,8 @@ export function inputOf(roster: Roster, line: Line): ReplayInput {
     }
     case 'saved':
       return { type: 'saved', save: needNumber(line, 'save') };
-    case 'aside': {
-      const { message, header } = serviceFrameOf(roster, line);
-      return { type: 'frame', frame: { ...header, message, tag: NO_TAG }, bytes: 0 };
-    }
+    case 'aside':
+      return { type: 'frame', frame: serviceFrameOf(roster, line), bytes: 0 };
     default:
       return { type: 'frame', frame: frameOf(roster, line), bytes: needNumber(line, 'bytes') };
   }
@@ -77,11 +80,21 @@ export function withDefaults(line: Line, given: ReplayInput): Line {
   return { ...line, record: { ...line.record, input } };
 }
 
-/** Throws TraceError if the record of a service frame is incomplete. */
-export function serviceFrameOf(roster: Roster, line: Line) {
-  const read = readServiceFrame(roster, line.record);
-  if (!('header' in read)) throw incompleteRecordError(line, read.problem);
-  return read;
+const INVALID_FRAME =
+  'frame: expected a frame ID such as r1/2/3 whose sender is a member of the swarm';
+
+/**
+ * Sending a service frame uses up a sequence number, and receiving one updates the replay guard. The
+ * trace omits its content, on which nothing depends. Throws TraceError if the record is incomplete.
+ */
+export function serviceFrameOf(roster: Roster, line: Line): Frame {
+  const { kind, frame } = line.record;
+  if (typeof kind !== 'string' || !isServiceFrame({ kind }))
+    throw incompleteRecordError(line, 'kind: unknown service frame type');
+  const header = typeof frame === 'string' ? serviceHeaderOf(roster, frame) : null;
+  if (!header) throw incompleteRecordError(line, INVALID_FRAME);
+  // The driver reads only the kind.
+  return { ...header, message: { kind } as ServiceFrame, tag: NO_TAG };
 }
 
 /** No sealed frame has this tag, so a replayed frame is never mistaken for an echo. */
@@ -91,11 +104,7 @@ function frameOf(roster: Roster, line: Line): Frame {
   const { event, frame } = line.record;
   const message = withBytes(line.record.message);
   const header = typeof frame === 'string' ? parseFrameName(roster, frame) : null;
-  if (!header)
-    throw incompleteRecordError(
-      line,
-      'frame: expected a frame ID such as r1/2/3 whose sender is a member of the swarm',
-    );
+  if (!header) throw incompleteRecordError(line, INVALID_FRAME);
   if (event === 'rx') needNumber(line, 'at');
   if (!isMessage(roster, message))
     throw incompleteRecordError(line, 'message: not a valid message in this wire format version');
@@ -133,4 +142,41 @@ function incompleteRecordError({ number, record }: Line, what: string): TraceErr
     `invalid '${record.event}' record from ${record.from}: ${what}`,
     `the trace was edited or written by another version of Roost, so replay only the lines before this one (head -n ${number - 1})`,
   );
+}
+
+/** Whether the record is of a service frame that the member sent itself. */
+export function isOwnServiceFrame({ event, from, frame }: TraceRecord): boolean {
+  return event === 'aside' && typeof frame === 'string' && frame.startsWith(`${from}/`);
+}
+
+/** Senders without a roster index. */
+const OUTSIDE: readonly number[] = [ADMINISTRATOR, NEWCOMER];
+
+function serviceHeaderOf(roster: Roster, name: string): FrameHeader | null {
+  const source = OUTSIDE.find((one) => name.startsWith(`#${one}/`));
+  if (source === undefined) return parseFrameName(roster, name);
+  // Parse the name with a valid index, then put the real source back.
+  const header = parseFrameName(roster, `#0${name.slice(name.indexOf('/'))}`);
+  return header && { ...header, source };
+}
+
+/**
+ * Restores the byte strings of a service message, which JSON has turned into `{"0": 7, "1": 9}`.
+ */
+function withBytes(message: unknown): unknown {
+  if (!isObject(message)) return message;
+  const { kind } = message;
+  if (typeof kind !== 'string' || !isServiceFrame({ kind })) return message;
+  return Object.fromEntries(
+    Object.entries(message).map(([field, value]) => [field, bytesOf(value) ?? value]),
+  );
+}
+
+/** Null if the value is not a byte string. */
+function bytesOf(value: unknown): Uint8Array | null {
+  if (!isObject(value)) return null;
+  const bytes: unknown[] = Object.values(value);
+  const isByte = (byte: unknown) => Number.isInteger(byte) && (byte as number) >> 8 === 0;
+  const isList = Object.keys(value).every((key, index) => key === String(index));
+  return isList && bytes.every(isByte) ? Uint8Array.from(bytes as number[]) : null;
 }

@@ -1,6 +1,6 @@
 /** Compares what a program reports with the truth, and names the likely causes of a failure. */
 
-import type { FloorFailure } from '../floor/failure.ts';
+import type { FloorFailure } from '../floor/dock-watch.ts';
 import { type Computer, NOT_ON_FLOOR } from './computer.ts';
 
 /** An owner's formula for the voltage may be far off, and still work. */

@@ -1,11 +1,11 @@
 /** One run of `roost test`: mishaps one after another, and then a last charge for every robot. */
 
 import { formatDuration } from '../../src/common/format.ts';
+import { DEGREE } from '../floor/geometry.ts';
 import type { FloorSummary } from '../floor/judge.ts';
 import { RandomStream } from '../world/random-stream.ts';
 import type { Mishap } from './mishap-kinds.ts';
 import { MISHAPS, type Script, sendToCharge, watch } from './mishaps.ts';
-import { type Frame, Recorder } from './recorder.ts';
 import type { Setup } from './setup.ts';
 import { type Failure, type LogLine, Simulation } from './simulation.ts';
 
@@ -37,7 +37,7 @@ export async function runSeed(
 ): Promise<SeedResult> {
   using floor = await Simulation.start(setup, plan.seed);
   const mishaps: (Mishap & { text: string })[] = [];
-  const recorder = plan.isRecorded ? new Recorder(floor) : null;
+  const finishRecording = plan.isRecorded ? recordFrames(floor) : null;
   const script = shift(floor, plan, mishaps);
   let isOver = false;
   floor.onStep.push(() => {
@@ -48,7 +48,7 @@ export async function runSeed(
   script.return();
   const { failures: _, ...summary } = floor.floor.judge.summary;
   const { seconds, failures, log } = floor;
-  const frames = recorder?.finish() ?? [];
+  const frames = finishRecording?.() ?? [];
   return {
     seed: plan.seed,
     seconds,
@@ -122,4 +122,38 @@ export async function shrink(
   for (const { atMs } of failed.mishaps)
     if (best.mishaps.length > 1) await stillFails(best.mishaps.filter((one) => one.atMs !== atMs));
   return best;
+}
+
+export interface Frame {
+  readonly seconds: number;
+  readonly robots: readonly (readonly [
+    x: number,
+    y: number,
+    degrees: number,
+    battery: number,
+    task: string,
+  ])[];
+}
+
+const EVERY_MS = 200;
+const MAX_FRAMES = (20 * 60_000) / EVERY_MS;
+
+/** Keeps the last minutes of a run for its report. The result adds a last frame, and returns all. */
+function recordFrames(floor: Simulation): () => Frame[] {
+  const frames: Frame[] = [];
+  const record = (): Frame[] => {
+    const robots = floor.computers.map(
+      ({ rover: { at, heading, pack }, order, state }): Frame['robots'][number] => [
+        Number(at[0].toFixed(3)),
+        Number(at[1].toFixed(3)),
+        Math.round(heading / DEGREE),
+        Math.round(pack.percent),
+        state ? (pack.isCharging ? 'charge' : order.do) : 'off',
+      ],
+    );
+    if (frames.push({ seconds: floor.seconds, robots }) > MAX_FRAMES) frames.shift();
+    return frames;
+  };
+  floor.onStep.push(() => floor.nowMs % EVERY_MS === 0 && record());
+  return record;
 }

@@ -11,7 +11,7 @@ import { formatDuration } from '../../src/common/format.ts';
 import type { AlarmCode } from '../../src/protocol/index.ts';
 import { SETTLE_MS } from '../../src/roles/charging/index.ts';
 import { OPERATOR_VERBS, type OperatorVerb } from '../../src/roles/member/orders.ts';
-import type { FloorFailure } from '../floor/failure.ts';
+import type { FloorFailure } from '../floor/dock-watch.ts';
 import { Floor } from '../floor/floor.ts';
 import { layOut } from '../floor/layout.ts';
 import { STEP_MS } from '../floor/request.ts';

@@ -1,7 +1,7 @@
 /** A trace that cannot be replayed is refused with the line, what is wrong there, and how to fix it. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { version } from '../../../firmware/platform/manifest.ts';
-import { TraceError } from '../../../sim/replay/trace-error.ts';
+import { TraceError } from '../../../sim/replay/lines.ts';
 import { TraceReplay } from '../../../sim/replay/trace-replay.ts';
 import { replay, traceOf } from './storms.ts';
 

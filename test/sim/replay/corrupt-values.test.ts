@@ -1,7 +1,7 @@
 /** No value in a trace makes the replay crash or hang. */
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { TraceError } from '../../../sim/replay/trace-error.ts';
+import { TraceError } from '../../../sim/replay/lines.ts';
 import { sampled } from '../../support/campaign.ts';
 import { replay, traceOf } from './storms.ts';
 

@@ -1,7 +1,7 @@
 /** What is said beside the protocol takes sequence numbers and marks the replay guard: a replay must know. */
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { TraceError } from '../../../sim/replay/trace-error.ts';
+import { TraceError } from '../../../sim/replay/lines.ts';
 import { ADMINISTRATOR, type ServiceFrame } from '../../../src/wire/service-frames.ts';
 import { MemberRig, report } from './rig.ts';
 import { replay } from './storms.ts';
