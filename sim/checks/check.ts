@@ -4,6 +4,8 @@
  */
 import type { Fence } from '../../src/protocol/index.ts';
 import type { Swarm } from '../world/swarm.ts';
+import type { Deliveries } from './deliveries.ts';
+import type { Stays } from './stays.ts';
 
 /** A subclass implements the callbacks of `Observer` that it needs. */
 export abstract class Check {
@@ -17,6 +19,25 @@ export abstract class Check {
   /** Ends the run with a violation of this check's guarantee. */
   protected fail(what: string): void {
     this.swarm.fail(this.guarantee, what);
+  }
+}
+
+/** A swarm, with what its observers have recorded of the true frames and positions. */
+export interface Records {
+  readonly swarm: Swarm;
+  readonly deliveries: Deliveries;
+  readonly stays: Stays;
+}
+
+/** A check that needs those records. */
+export abstract class InformedCheck extends Check {
+  protected readonly deliveries: Deliveries;
+  protected readonly stays: Stays;
+
+  constructor({ swarm, deliveries, stays }: Records) {
+    super(swarm);
+    this.deliveries = deliveries;
+    this.stays = stays;
   }
 }
 

@@ -17,11 +17,10 @@ import { NoticedForks } from './forks.ts';
 import { MonotonicFences } from './monotonic-fences.ts';
 import { FreeCorridors, MutualExclusion } from './mutual-exclusion.ts';
 import { OccupiedPads } from './occupied-pads.ts';
-import { PadUtilization } from './pad-utilization.ts';
 import { PowerUnderLease } from './power-under-lease.ts';
 import { RealCharges } from './real-charges.ts';
 import { RelayedMembers } from './relayed-members.ts';
-import { Resumption } from './resumption.ts';
+import { PadUtilization, Resumption } from './resumption.ts';
 import { RosterAgreement } from './roster-agreement.ts';
 import { SettledEpochs } from './settled-epochs.ts';
 import { StandsStill } from './stands-still.ts';
@@ -51,7 +50,8 @@ interface CheckOptions {
 export function installChecks(swarm: Swarm, options: CheckOptions): Checks {
   const deliveries = new Deliveries(swarm);
   const stays = new Stays(swarm, deliveries);
-  const exclusion = new MutualExclusion(swarm, stays);
+  const records = { swarm, deliveries, stays };
+  const exclusion = new MutualExclusion(records);
   const checks: Checks = {
     exclusion,
     utilization: new PadUtilization(swarm, exclusion),
@@ -77,26 +77,24 @@ export function installChecks(swarm: Swarm, options: CheckOptions): Checks {
     checks.resumption,
     new ChargeCompletion(swarm, deliveries, options.undisturbed),
     checks.utilization,
-  );
-  swarm.observers.push(
     deliveries,
     stays,
-    new SettledEpochs(swarm, stays),
-    new ConfirmedHolds(swarm, stays),
+    new SettledEpochs(records),
+    new ConfirmedHolds(records),
   );
   const blockedPads = swarm.options.imperfectBodies ? new BlockedPads(swarm) : null;
-  if (options.clocksWithinBound) swarm.observers.push(new ClearFloor(swarm, deliveries, stays));
+  if (options.clocksWithinBound) swarm.observers.push(new ClearFloor(records));
   if (options.clocksWithinBound && options.faultsAreNoted) {
-    swarm.observers.push(new NoticedForks(swarm, deliveries));
+    swarm.observers.push(new NoticedForks(records));
     if (swarm.options.imperfectBodies) swarm.observers.push(new StrandedRobots(swarm, deliveries));
-    if (!options.undisturbed) swarm.observers.push(new EmptyPads(swarm, deliveries, blockedPads));
+    if (!options.undisturbed) swarm.observers.push(new EmptyPads(records, blockedPads));
   }
   if (options.faultsAreNoted) swarm.observers.push(new FirstCharge(swarm));
-  if (swarm.gateway) swarm.observers.push(new RelayedMembers(swarm, deliveries));
+  if (swarm.gateway) swarm.observers.push(new RelayedMembers(records));
   if (swarm.options.anonymous) swarm.observers.push(new SlotOwnership(swarm));
   if (blockedPads)
     swarm.observers.push(
-      new OccupiedPads(swarm, deliveries, stays),
+      new OccupiedPads(records),
       new StopHolds(swarm),
       blockedPads,
       checks.charged,

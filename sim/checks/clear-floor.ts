@@ -24,27 +24,17 @@ import { robotBodyOf } from '../world/body.ts';
 import type { ExceptionName } from '../world/exceptions.ts';
 import type { Host } from '../world/host.ts';
 import { withOldGuard } from '../world/rosters.ts';
-import type { Swarm } from '../world/swarm.ts';
-import { Check } from './check.ts';
-import type { Deliveries } from './deliveries.ts';
-import { type Grant, isKept, type Stay, type Stays } from './stays.ts';
+import { InformedCheck } from './check.ts';
+import { type Grant, isKept, type Stay } from './stays.ts';
 
-export class ClearFloor extends Check {
+export class ClearFloor extends InformedCheck {
   readonly guarantee = 'S10';
-  private readonly deliveries: Deliveries;
-  private readonly stays: Stays;
   /** The controllers whose last sensor report showed a closed contact. */
   private readonly feeling = new Set<Host>();
   /** By admitted robot: the stays on a closed contact at the time of its admission. */
   private readonly felt = new Map<number, readonly Stay[]>();
   /** By robot: when it last claimed a pad, or its place or lease changed. */
   private readonly activeAtMs = new Map<Host, number>();
-
-  constructor(swarm: Swarm, deliveries: Deliveries, stays: Stays) {
-    super(swarm);
-    this.deliveries = deliveries;
-    this.stays = stays;
-  }
 
   onPadReport(host: Host, { contact }: PadReport): void {
     this.feeling[contact ? 'add' : 'delete'](host);

@@ -12,9 +12,7 @@ import {
 import type { Verb } from '../../src/roles/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import type { Host } from '../world/host.ts';
-import type { Swarm } from '../world/swarm.ts';
-import { Check } from './check.ts';
-import type { Stays } from './stays.ts';
+import { Check, InformedCheck } from './check.ts';
 
 export class ClosedPads extends Check {
   readonly guarantee = 'S6';
@@ -86,16 +84,10 @@ interface Hold {
 }
 
 /** S6 with the guard `hub`: after a confirmed hold, no group admits a robot until the pad is resumed. */
-export class ConfirmedHolds extends Check {
+export class ConfirmedHolds extends InformedCheck {
   readonly guarantee = 'S6';
-  private readonly stays: Stays;
   /** By pad. */
   private readonly holds = new Map<number, Hold>();
-
-  constructor(swarm: Swarm, stays: Stays) {
-    super(swarm);
-    this.stays = stays;
-  }
 
   onConfirmed(host: Host, verb: Verb): void {
     const pad = padOf(this.swarm.roster, host.index);

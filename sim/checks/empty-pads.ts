@@ -12,10 +12,8 @@ import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { ledRobots, serves } from '../faults/servable.ts';
 import { robotBodyOf } from '../world/body.ts';
 import type { Host } from '../world/host.ts';
-import type { Swarm } from '../world/swarm.ts';
 import type { BlockedPads } from './blocked-pads.ts';
-import { Check } from './check.ts';
-import type { Deliveries } from './deliveries.ts';
+import { InformedCheck, type Records } from './check.ts';
 import { controllerTokenMs } from './resumption.ts';
 
 /** After this many statements without a docking, the alarm's advice counts as futile. */
@@ -39,9 +37,8 @@ interface Wait {
   readonly isBehindJam: boolean;
 }
 
-export class EmptyPads extends Check {
+export class EmptyPads extends InformedCheck {
   readonly guarantee = 'L7';
-  private readonly deliveries: Deliveries;
   private readonly blockedPads: BlockedPads | null;
   private readonly waits = new Map<Host, Wait>();
   /** By robot: its last departure, if it could notice that. */
@@ -51,11 +48,10 @@ export class EmptyPads extends Check {
   /** By acceptor: `release --moved` commands at empty pads since a robot last docked. */
   private readonly releases = new Map<Host, number>();
 
-  constructor(swarm: Swarm, deliveries: Deliveries, blockedPads: BlockedPads | null) {
-    super(swarm);
+  constructor(records: Records, blockedPads: BlockedPads | null) {
+    super(records);
     this.blockedPads = blockedPads;
-    this.deliveries = deliveries;
-    swarm.schedule.repeat(deliveries.newsMs / 4, () => this.poll());
+    this.swarm.schedule.repeat(this.deliveries.newsMs / 4, () => this.poll());
   }
 
   onDock(): void {

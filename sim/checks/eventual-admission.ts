@@ -70,12 +70,8 @@ export class EventualAdmission extends Check {
   }
 
   onEvent(host: Host, event: TraceEvent): void {
-    if (
-      event.event === 'request' &&
-      this.watched(host) &&
-      !isCorridor(this.swarm.roster, event.pad)
-    )
-      this.wait(host);
+    const requestsPad = event.event === 'request' && !isCorridor(this.swarm.roster, event.pad);
+    if (requestsPad && this.watched(host)) this.wait(host);
     if (event.event === 'roster') this.forget(event.who);
     if (event.event === 'body' && event.phase === 'working') this.withdraw(host);
     if (event.event === 'body' && event.phase === 'parked' && host.isParked) this.withdraw(host);

@@ -10,7 +10,7 @@ import type { Host } from '../world/host.ts';
 import type { FaultNote, Interruption } from '../world/observer.ts';
 import type { Swarm } from '../world/swarm.ts';
 import { Check } from './check.ts';
-import { isWaiting } from './pad-utilization.ts';
+import { isWaiting } from './resumption.ts';
 
 const HARMLESS = ['slow-disk', 'slow-disks', 'set-batteries'];
 /** The bound, in addition to a quarantine. */

@@ -15,24 +15,16 @@ import type { TraceEvent } from '../../src/runtime/trace.ts';
 import type { Host } from '../world/host.ts';
 import type { FaultNote } from '../world/observer.ts';
 import { conflicts } from '../world/sides.ts';
-import type { Swarm } from '../world/swarm.ts';
-import { Check } from './check.ts';
-import type { Deliveries } from './deliveries.ts';
+import { InformedCheck } from './check.ts';
 
 /** An operator may need a join for each side. */
 const JOIN_ROUNDS = 5;
 
-export class NoticedForks extends Check {
+export class NoticedForks extends InformedCheck {
   readonly guarantee = 'S7';
-  private readonly deliveries: Deliveries;
   private readonly changedAtMs = new Map<Host, number>();
   private reconcilesSinceMs = Number.POSITIVE_INFINITY;
   private isPolling = false;
-
-  constructor(swarm: Swarm, deliveries: Deliveries) {
-    super(swarm);
-    this.deliveries = deliveries;
-  }
 
   /** Members that come into range without a restart may wait for the next announcement. */
   private get noticeMs(): number {

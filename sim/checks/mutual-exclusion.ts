@@ -20,8 +20,7 @@ import { robotBodyOf } from '../world/body.ts';
 import type { Host } from '../world/host.ts';
 import { isCharging } from '../world/outcomes.ts';
 import type { Swarm } from '../world/swarm.ts';
-import { Check, formatFence } from './check.ts';
-import type { Stays } from './stays.ts';
+import { Check, formatFence, InformedCheck } from './check.ts';
 
 interface Belief {
   readonly host: Host;
@@ -34,9 +33,8 @@ interface Belief {
 /** Reaction time after a start or resume, in addition to undocking. */
 const REACTION_MS = 100;
 
-export class MutualExclusion extends Check {
+export class MutualExclusion extends InformedCheck {
   readonly guarantee = 'S1';
-  private readonly stays: Stays;
   private readonly beliefs = this.swarm.roster.pads.map(() => new Map<number, Belief>());
   /** By robot: the fence of its last entry. */
   private readonly entered = new Map<number, Fence>();
@@ -46,11 +44,6 @@ export class MutualExclusion extends Check {
   private readonly keepers = new Set<Host>();
   /** Robots that finish a charge without a lease, which S10 judges instead. */
   private readonly stayers = new Set<Host>();
-
-  constructor(swarm: Swarm, stays: Stays) {
-    super(swarm);
-    this.stays = stays;
-  }
 
   onEvent(host: Host, event: TraceEvent): void {
     if (event.event === 'exit') this.beliefs[event.pad]?.delete(host.index);

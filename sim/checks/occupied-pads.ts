@@ -7,18 +7,13 @@
 import type { BodyCommand, BodyReport } from '../../src/roles/index.ts';
 import { type RobotBody, robotBodyOf } from '../world/body.ts';
 import type { Host } from '../world/host.ts';
-import type { Swarm } from '../world/swarm.ts';
-import { Check } from './check.ts';
-import type { Deliveries } from './deliveries.ts';
-import type { Stays } from './stays.ts';
+import { InformedCheck, type Records } from './check.ts';
 
 /** A robot treats `docked` within this share of `settleMs` after `away` as signal bounce. */
 const BOUNCE_SHARE = 1 / 6;
 
-export class OccupiedPads extends Check {
+export class OccupiedPads extends InformedCheck {
   readonly guarantee = 'S8';
-  private readonly deliveries: Deliveries;
-  private readonly stays: Stays;
   /** By robot: since when its process has known that it is on a pad. */
   private readonly dockedAtMs = new Map<Host, number>();
   private readonly commands = new Map<Host, BodyCommand>();
@@ -29,11 +24,9 @@ export class OccupiedPads extends Check {
   /** By robot: until when its dock signal may make it believe that it has arrived. */
   private readonly misledUntilMs = new Map<Host, number>();
 
-  constructor(swarm: Swarm, deliveries: Deliveries, stays: Stays) {
-    super(swarm);
-    this.stays = stays;
-    this.deliveries = deliveries;
-    swarm.schedule.repeat(swarm.options.timing.beatMs, () => this.checkAll());
+  constructor(records: Records) {
+    super(records);
+    this.swarm.schedule.repeat(this.swarm.options.timing.beatMs, () => this.checkAll());
   }
 
   onDrive(host: Host, command: BodyCommand): void {

@@ -16,8 +16,7 @@ import { Check } from './check.ts';
 import { servedWithinMs } from './eventual-admission.ts';
 import { isResponsive } from './mutual-exclusion.ts';
 import { excuseCharged } from './optional-charges.ts';
-import { isWaiting } from './pad-utilization.ts';
-import { controllerDelayMs } from './resumption.ts';
+import { controllerDelayMs, isWaiting } from './resumption.ts';
 import { afterPauses } from './role-pauses.ts';
 
 /** A hop is a visit that ends as done with a low battery, without giving way. */

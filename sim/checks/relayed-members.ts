@@ -4,20 +4,13 @@ import { formatDuration } from '../../src/common/format.ts';
 import type { Verb } from '../../src/roles/index.ts';
 import type { Host } from '../world/host.ts';
 import type { Relayed } from '../world/observer.ts';
-import type { Swarm } from '../world/swarm.ts';
-import { Check } from './check.ts';
-import { type Deliveries, SELF_INFLICTED } from './deliveries.ts';
+import { InformedCheck } from './check.ts';
+import { SELF_INFLICTED } from './deliveries.ts';
 
-export class RelayedMembers extends Check {
+export class RelayedMembers extends InformedCheck {
   readonly guarantee = 'L8';
-  private readonly deliveries: Deliveries;
   /** By station: when the radio last lost a frame between that member and the gateway. */
   private readonly lostAtMs: number[] = [];
-
-  constructor(swarm: Swarm, deliveries: Deliveries) {
-    super(swarm);
-    this.deliveries = deliveries;
-  }
 
   onLost(from: number, to: number | null, _: Uint8Array, reason: string): void {
     const { station, nowMs } = this.swarm.gateway!.host;

@@ -15,10 +15,9 @@ import {
 } from '../../src/protocol/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import type { Host } from '../world/host.ts';
-import type { Swarm } from '../world/swarm.ts';
-import { Check, formatFence } from './check.ts';
+import { formatFence, InformedCheck } from './check.ts';
 import { FenceOrder } from './monotonic-fences.ts';
-import { type Grant, isKept, type Stays } from './stays.ts';
+import { type Grant, isKept } from './stays.ts';
 
 /** The newest token epochs that an incarnation has mentioned, as a robot and as an acceptor. */
 interface Spoken {
@@ -32,20 +31,14 @@ interface Entered {
   readonly grant: Grant;
 }
 
-export class SettledEpochs extends Check {
+export class SettledEpochs extends InformedCheck {
   readonly guarantee = 'S4';
   /** By pad. */
   private readonly entered: (Entered | null)[] = [];
-  private readonly stays: Stays;
   private hasMixedGuards = false;
   /** By member, then by pad. */
   private readonly spoken: Spoken[][] = [];
   private readonly order = new FenceOrder();
-
-  constructor(swarm: Swarm, stays: Stays) {
-    super(swarm);
-    this.stays = stays;
-  }
 
   onStart(host: Host): void {
     this.hasMixedGuards ||= host.hasOldGuard;
