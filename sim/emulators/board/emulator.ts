@@ -13,11 +13,10 @@ import { Pacer } from './mcu/pace.ts';
 import type { World } from './physics/world.ts';
 import { BoardPort } from './port.ts';
 import {
+  type BoardMember,
   type EmulatorSetup,
   type EmulatorSetupOptions,
   makeEmulatorSetup,
-  type PadMember,
-  type RobotMember,
 } from './setup.ts';
 
 const SLICE_MS = 2;
@@ -60,7 +59,7 @@ export class Stage {
   }
 }
 
-export type EmulatedMember = (RobotMember | PadMember) & {
+export type EmulatedMember = BoardMember & {
   /** The path of the board's port. */
   readonly path: string;
   /** The setting that specifies the path, for error messages. */

@@ -64,10 +64,8 @@ function act(command: WorldCommand, setup: EmulatorSetup): string {
 }
 
 function put(setup: EmulatorSetup, id: string, pad: string): string {
-  const other = setup.world.robots.find(
-    ({ id: name, track }) => name !== id && track.stand.at !== 'outside' && track.stand.pad === pad,
-  );
-  if (other !== undefined)
+  const other = setup.world.standsAt(pad);
+  if (other && other.id !== id)
     throw new Error(`${pad} is occupied by ${other.id}; remove it first with: take ${other.id}`);
   robotOf(setup, id).track.put(pad);
   return `${id} is on ${pad}`;

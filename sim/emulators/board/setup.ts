@@ -5,34 +5,21 @@
 import type { PadBoard, RobotBoard } from '../../../hardware/board/board.ts';
 import { RandomStream } from '../../world/random-stream.ts';
 import type { BoardEmulatorEvent } from './events.ts';
+import type { FlashOptions } from './mcu/flash.ts';
 import type { BatterySpec } from './physics/battery.ts';
 import type { PadOptions } from './physics/pad.ts';
-import type { RobotOptions } from './physics/robot.ts';
 import { type Change, World } from './physics/world.ts';
 import { VirtualBoard } from './virtual-board.ts';
 import { PadWiring } from './wiring/pad-wiring.ts';
 import { RobotWiring } from './wiring/robot-wiring.ts';
 
-interface WithBoard {
-  readonly id: string;
-  /** The firmware as Intel HEX text, or null for none. */
-  readonly hex: string | null;
-  /** The boot loader as Intel HEX text, or null for none. */
-  readonly bootLoader?: string | null;
-}
-
-export interface RobotMember extends WithBoard {
-  readonly role: 'robot';
-  readonly board: RobotBoard;
-}
-
-export interface PadMember extends WithBoard {
-  readonly role: 'pad';
-  readonly board: PadBoard;
-}
+export type BoardMember = FlashOptions & { readonly id: string } & (
+    | { readonly role: 'robot'; readonly board: RobotBoard }
+    | { readonly role: 'pad'; readonly board: PadBoard }
+  );
 
 export interface EmulatorSetupOptions {
-  readonly members: readonly (RobotMember | PadMember)[];
+  readonly members: readonly BoardMember[];
   /**
    * Robots and pads without a board. Such robots are moved by command, and such pads start powered.
    */
@@ -65,15 +52,21 @@ const CHARGER_SHARE = 0.85;
 const DEFAULT_POWER = 0.6;
 
 export function makeEmulatorSetup(options: EmulatorSetupOptions): EmulatorSetup {
-  const { members, bodies, seed, onChange, onEvent } = options;
+  const { members, bodies, seed, speed, charge, driveMs, onChange, onEvent } = options;
+  const bodyOf = (id: string, battery: BatterySpec, power: number) => ({
+    id,
+    battery,
+    charge,
+    speed,
+    driveMs,
+    power,
+  });
   const robots = members.filter((member) => member.role === 'robot');
   const pads = members.filter((member) => member.role === 'pad');
   const world = new World({
     robots: [
-      ...robots.map(({ id, board }) =>
-        bodyOf(options, id, board.battery, board.drive.speedPercent / 100),
-      ),
-      ...bodies.robots.map((id) => bodyOf(options, id, DEFAULT_BATTERY, DEFAULT_POWER)),
+      ...robots.map(({ id, board }) => bodyOf(id, board.battery, board.drive.speedPercent / 100)),
+      ...bodies.robots.map((id) => bodyOf(id, DEFAULT_BATTERY, DEFAULT_POWER)),
     ],
     pads: [
       ...pads.map(({ id, board }) => ({ id, limitAmps: CHARGER_SHARE * board.maxAmps })),
@@ -104,18 +97,7 @@ export function makeEmulatorSetup(options: EmulatorSetupOptions): EmulatorSetup 
     }
   }
   const boards = members.map(
-    ({ id, hex, bootLoader = null }) =>
-      new VirtualBoard({ id, hex, bootLoader, world, wiring: wirings.get(id)! }),
+    (one) => new VirtualBoard({ ...one, world, wiring: wirings.get(one.id)! }),
   );
   return { world, boards, robotWirings, wirings };
-}
-
-function bodyOf(
-  { speed, charge, driveMs }: EmulatorSetupOptions,
-  id: string,
-  { emptyVolts, fullVolts, capacityAh }: BatterySpec,
-  power: number,
-): Omit<RobotOptions, 'enter'> {
-  const battery = { emptyVolts, fullVolts, capacityAh };
-  return { id, battery, charge, speed, driveMs, power };
 }

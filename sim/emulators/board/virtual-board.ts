@@ -4,18 +4,14 @@
  */
 import type { Level, Pin } from '../../../hardware/board/board.ts';
 import { Arduino } from './mcu/arduino.ts';
-import { Flash } from './mcu/flash.ts';
+import { Flash, type FlashOptions } from './mcu/flash.ts';
 import type { World } from './physics/world.ts';
 import type { Wiring } from './wiring/wiring.ts';
 
-interface VirtualBoardOptions {
+interface VirtualBoardOptions extends FlashOptions {
   readonly id: string;
   readonly wiring: Wiring;
   readonly world: World;
-  /** The firmware as Intel HEX text. Null leaves the flash erased, as on a new chip. */
-  readonly hex: string | null;
-  /** The boot loader as Intel HEX text, which allows flashing over the port. Null for none. */
-  readonly bootLoader?: string | null;
 }
 
 export class VirtualBoard {
@@ -34,11 +30,11 @@ export class VirtualBoard {
   private hangsSinceMs: number | null = null;
   private output: number[] = [];
 
-  constructor({ id, wiring, world, hex, bootLoader = null }: VirtualBoardOptions) {
+  constructor({ id, wiring, world, ...contents }: VirtualBoardOptions) {
     this.id = id;
     this.wiring = wiring;
     this.world = world;
-    this.memory = new Flash({ hex, bootLoader });
+    this.memory = new Flash(contents);
     this.powerOn();
   }
 

@@ -3,22 +3,16 @@
  * commands typed while it runs.
  */
 import { execFile } from 'node:child_process';
-import type { SharedProfile } from '../../../src/radio/profile.ts';
 import type { Timeline } from '../../../src/radio/timeline.ts';
 import { answerLine, type Reply } from '../pty/console.ts';
 import { HELP, parseCommand } from './commands.ts';
 import { Ether, type Statistics } from './ether.ts';
 import { type EtherEmulatorEvent, type Port, statisticsText } from './events.ts';
-import { type Commands, type Family, makeModule } from './modules/make.ts';
+import { type ModuleChoice, makeModule } from './modules/make.ts';
 import { EtherPort } from './port.ts';
 
-export interface EmulatorOptions {
+export interface EmulatorOptions extends ModuleChoice {
   readonly ports: readonly Port[];
-  readonly profile: SharedProfile;
-  readonly family: Family;
-  readonly commands: Commands;
-  /** The initial baud rate of the modules' UARTs. */
-  readonly baud: number;
   readonly seed: number;
   /** The probability that a receiver loses a packet, 0 to 1. */
   readonly loss: number;
@@ -33,7 +27,7 @@ export class EtherEmulator {
   private readonly ports: EtherPort[] = [];
 
   private constructor(options: EmulatorOptions) {
-    const { ports, profile, family, commands, baud, seed, loss, timeline, onEvent } = options;
+    const { ports, profile, family, seed, loss, timeline, onEvent } = options;
     this.options = options;
     this.names = ports.map(({ id }) => id);
     this.ether = new Ether({
@@ -43,8 +37,7 @@ export class EtherEmulator {
       timeline,
       seed,
       impairments: { loss },
-      makeModule: (module, station) =>
-        makeModule({ family, commands, baud, profile }, module, station),
+      makeModule: (module, station) => makeModule(options, module, station),
       toHost: (station, bytes) => this.ports[station]?.write(bytes),
       onEvent: (what) => onEvent({ event: 'air', what }),
     });

@@ -6,18 +6,14 @@
 import { uartMs } from '../../../src/radio/airtime.ts';
 import type { SharedProfile } from '../../../src/radio/profile.ts';
 import type { Timeline } from '../../../src/radio/timeline.ts';
-import type { ModulePorts, Packet, RadioModule } from './module.ts';
+import type { ModulePorts, RadioModule } from './module.ts';
 
 /** The size of the computer's serial driver buffers. */
 const HOST_ROOM_BYTES = 16_384;
 
-interface StationOptions {
-  readonly timeline: Timeline;
+interface StationOptions extends Omit<ModulePorts, 'hostSilentAtMs'> {
   readonly profile: SharedProfile;
   readonly makeModule: (ports: ModulePorts) => RadioModule;
-  readonly toHost: (bytes: Uint8Array) => void;
-  readonly transmit: (packet: Packet) => void;
-  readonly retuned: () => void;
   readonly onOverrun: (bytes: number) => void;
 }
 

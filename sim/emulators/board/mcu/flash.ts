@@ -8,10 +8,10 @@ import { FLASH_BYTES, flashOf } from '../../../../hardware/board/intel-hex.ts';
 /** Where a boot section may begin (fuses BOOTSZ; data sheet, table 27-7). */
 const BOOT_SECTIONS = [0x7000, 0x7800, 0x7c00, 0x7e00];
 
-interface FlashOptions {
-  /** The firmware as Intel HEX text. Null leaves the flash erased. */
+export interface FlashOptions {
+  /** The firmware as Intel HEX text. Null leaves the flash erased, as on a new chip. */
   readonly hex: string | null;
-  /** The boot loader as Intel HEX text. With null, the chip starts the firmware directly. */
+  /** The boot loader as Intel HEX text, which allows flashing over the port. Default: none. */
   readonly bootLoader?: string | null;
 }
 

@@ -26,7 +26,8 @@ const MAX_JUMP_LIMIT = 2048;
 
 class Snapshot {
   private readonly data = new Uint8Array(DATA_BYTES);
-  private cycles = 0;
+  /** The start of the next iteration. */
+  cycles = 0;
   private sideEffects = -1;
 
   take({ data, cycles, sideEffects }: LoopState): void {
@@ -39,11 +40,6 @@ class Snapshot {
   round({ data, cycles, sideEffects }: LoopState): number {
     if (sideEffects !== this.sideEffects || Buffer.compare(data, this.data) !== 0) return 0;
     return cycles - this.cycles;
-  }
-
-  /** Moves the start of the next iteration past the skipped ones. */
-  moveTo(cycles: number): void {
-    this.cycles = cycles;
   }
 }
 
@@ -73,7 +69,7 @@ export class IdleDetector {
     }
     const rounds = Math.max(0, Math.floor((beforeCycle - at.cycles - 1) / round));
     const cycles = rounds * round;
-    this.snapshot.moveTo(at.cycles + cycles);
+    this.snapshot.cycles = at.cycles + cycles;
     this.coldFromCycle = at.cycles + cycles + COLD_CYCLES;
     return cycles;
   }

@@ -17,10 +17,10 @@ import type { Flash } from './flash.ts';
 import { type I2cDevice, makeBus } from './i2c.ts';
 import type { IdleDetector } from './idle.ts';
 import { type Port, type PortBit, portBitOf } from './pins.ts';
-import { SelfProgramming } from './self-programming.ts';
+import { addSelfProgramming } from './self-programming.ts';
 import { TIMERS, Timer } from './timer.ts';
 import { Usart } from './usart.ts';
-import { Watchdog } from './watchdog.ts';
+import { addWatchdog } from './watchdog.ts';
 
 export const MCUSR = 0x54;
 
@@ -78,8 +78,8 @@ export class Mcu {
     this.adc = new AVRADC(chip, adcConfig);
     this.setVolts();
     makeBus(chip, devices, () => I2C_WIRES.some((portBit) => options.driven(portBit) === 'low'));
-    if (flash.bootByte !== null) new SelfProgramming(chip, flash, flash.bootByte);
-    new Watchdog(chip, () => {
+    if (flash.bootByte !== null) addSelfProgramming(chip, flash, flash.bootByte);
+    addWatchdog(chip, () => {
       chip.stopped = true;
       onWatchdog();
     });

@@ -27,55 +27,45 @@ const PAGE_BYTES = 128;
 const NO_READ_BYTE = 0x7000;
 const Z = 30;
 
-export class SelfProgramming {
-  private readonly chip: Chip;
-  private readonly flash: Flash;
-  private readonly bootByte: number;
-  private readonly buffer = new Uint8Array(PAGE_BYTES).fill(0xff);
-  private wanted = 0;
-  private untilCycle = -1;
-  private busy = false;
+export function addSelfProgramming(chip: Chip, flash: Flash, bootByte: number): void {
+  const buffer = new Uint8Array(PAGE_BYTES).fill(0xff);
+  let prepared = 0;
+  let untilCycle = -1;
+  let busy = false;
 
-  constructor(chip: Chip, flash: Flash, bootByte: number) {
-    this.chip = chip;
-    this.flash = flash;
-    this.bootByte = bootByte;
-    const { data, writeHooks, readHooks } = chip;
-    // The hook makes polling the busy flag count as a side effect (idle.ts).
-    readHooks[SPMCSR] = () => data[SPMCSR]!;
-    writeHooks[SPMCSR] = (value) => {
-      if (!this.busy) this.prepare(value);
-      return true;
-    };
-    chip.onStore = (pc) => this.store(pc);
-  }
+  const { data, writeHooks, readHooks } = chip;
+  // The hook makes polling the busy flag count as a side effect (idle.ts).
+  readHooks[SPMCSR] = () => data[SPMCSR]!;
+  writeHooks[SPMCSR] = (value) => {
+    if (!busy) prepare(value);
+    return true;
+  };
+  chip.onStore = store;
 
-  private prepare(value: number): void {
-    const { chip } = this;
+  function prepare(value: number): void {
     chip.data[SPMCSR] = (chip.data[SPMCSR]! & BUSY_SECTION) | (value & 0x1f);
-    this.wanted = value & 0x1f;
-    this.untilCycle = chip.cycles + WITHIN_CYCLES;
+    prepared = value & 0x1f;
+    untilCycle = chip.cycles + WITHIN_CYCLES;
   }
 
   /** Executes the SPM instruction at word `pc`. */
-  private store(pc: number): void {
-    const { chip, wanted } = this;
-    this.wanted = 0;
-    if ((wanted & ENABLE) === 0 || chip.cycles > this.untilCycle + 1) return;
+  function store(pc: number): void {
+    const wanted = prepared;
+    prepared = 0;
+    if ((wanted & ENABLE) === 0 || chip.cycles > untilCycle + 1) return;
     // SPM works only from the boot section.
-    if (pc * 2 < this.bootByte) return;
+    if (pc * 2 < bootByte) return;
     chip.sideEffects += 1;
-    const at = chip.dataView.getUint16(Z, true) % this.flash.bytes.length;
+    const at = chip.dataView.getUint16(Z, true) % flash.bytes.length;
     const page = at - (at % PAGE_BYTES);
-    if ((wanted & ERASE) !== 0) this.work(page, () => this.erase(page));
-    else if ((wanted & WRITE) !== 0) this.work(page, () => this.write(page));
-    else if ((wanted & READ_ENABLE) !== 0) this.enableReading();
-    else if ((wanted & LOCK_BITS) === 0) this.fill(at);
-    if (!this.busy) chip.data[SPMCSR]! &= ~0x1f;
+    if ((wanted & ERASE) !== 0) work(page, () => erase(page));
+    else if ((wanted & WRITE) !== 0) work(page, () => write(page));
+    else if ((wanted & READ_ENABLE) !== 0) enableReading();
+    else if ((wanted & LOCK_BITS) === 0) fill(at);
+    if (!busy) chip.data[SPMCSR]! &= ~0x1f;
   }
 
-  private fill(at: number): void {
-    const { chip, buffer } = this;
+  function fill(at: number): void {
     const offset = (at % PAGE_BYTES) & ~1;
     // Each word of the buffer can be written only once.
     if (buffer[offset] !== 0xff || buffer[offset + 1] !== 0xff) return;
@@ -83,32 +73,31 @@ export class SelfProgramming {
     buffer[offset + 1] = chip.data[1]!;
   }
 
-  private erase(page: number): void {
-    this.flash.bytes.fill(0xff, page, page + PAGE_BYTES);
+  function erase(page: number): void {
+    flash.bytes.fill(0xff, page, page + PAGE_BYTES);
   }
 
   /** Writing only turns ones into zeros. */
-  private write(page: number): void {
-    for (let i = 0; i < PAGE_BYTES; i += 1) this.flash.bytes[page + i]! &= this.buffer[i]!;
-    this.buffer.fill(0xff);
+  function write(page: number): void {
+    for (let i = 0; i < PAGE_BYTES; i += 1) flash.bytes[page + i]! &= buffer[i]!;
+    buffer.fill(0xff);
   }
 
-  private enableReading(): void {
-    this.chip.data[SPMCSR]! &= ~BUSY_SECTION;
-    this.buffer.fill(0xff);
+  function enableReading(): void {
+    chip.data[SPMCSR]! &= ~BUSY_SECTION;
+    buffer.fill(0xff);
   }
 
-  private work(page: number, act: () => void): void {
-    const { chip } = this;
+  function work(page: number, act: () => void): void {
     if (page >= NO_READ_BYTE) {
       chip.cycles += WORK_CYCLES;
       act();
       return;
     }
-    this.busy = true;
+    busy = true;
     chip.data[SPMCSR]! |= BUSY_SECTION;
     chip.addClockEvent(() => {
-      this.busy = false;
+      busy = false;
       chip.data[SPMCSR]! &= ~0x1f;
       act();
     }, WORK_CYCLES);

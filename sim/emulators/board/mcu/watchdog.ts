@@ -28,33 +28,25 @@ const TIMEOUT_INTERRUPT = {
   enableMask: INTERRUPT,
 };
 
-export class Watchdog {
-  private readonly chip: Chip;
-  private readonly onReset: () => void;
-  private changeUntil = -1;
-  private readonly act = () => this.expire();
+export function addWatchdog(chip: Chip, onReset: () => void): void {
+  let changeUntil = -1;
 
-  constructor(chip: Chip, onReset: () => void) {
-    this.chip = chip;
-    this.onReset = onReset;
-    chip.writeHooks[WDTCSR] = (value, oldValue) => {
-      this.write(value, oldValue);
-      return true;
-    };
-    chip.onWatchdogReset = () => {
-      // Restarting the timeout is a side effect that memory does not show (idle.ts).
-      chip.sideEffects += 1;
-      this.restart();
-    };
-  }
+  chip.writeHooks[WDTCSR] = (value, oldValue) => {
+    write(value, oldValue);
+    return true;
+  };
+  chip.onWatchdogReset = () => {
+    // Restarting the timeout is a side effect that memory does not show (idle.ts).
+    chip.sideEffects += 1;
+    restart();
+  };
 
-  private write(value: number, oldValue: number): void {
-    const { chip } = this;
+  function write(value: number, oldValue: number): void {
     let next = value;
     if ((value & CHANGE) !== 0 && (value & RESET) !== 0) {
-      this.changeUntil = chip.cycles + CHANGE_CYCLES;
+      changeUntil = chip.cycles + CHANGE_CYCLES;
       next = (value & INTERRUPT) | (oldValue & (RESET | PRESCALER));
-    } else if (chip.cycles > this.changeUntil) {
+    } else if (chip.cycles > changeUntil) {
       next = (value & INTERRUPT) | (oldValue & (RESET | PRESCALER));
       // Enabling the watchdog does not require the timed sequence.
       next |= value & RESET;
@@ -64,30 +56,28 @@ export class Watchdog {
     const fired = (value & FIRED) !== 0 ? 0 : oldValue & FIRED;
     chip.data[WDTCSR] = (next & (INTERRUPT | RESET | PRESCALER)) | fired;
     chip.updateInterruptEnable(TIMEOUT_INTERRUPT, next);
-    this.restart();
+    restart();
   }
 
-  private restart(): void {
-    const { chip } = this;
-    chip.clearClockEvent(this.act);
+  function restart(): void {
+    chip.clearClockEvent(expire);
     const control = chip.data[WDTCSR]!;
     if ((control & (INTERRUPT | RESET)) === 0) return;
     const prescaler = ((control & 0x20) >> 2) | (control & 0x07);
-    chip.addClockEvent(this.act, MIN_TIMEOUT_CYCLES << prescaler);
+    chip.addClockEvent(expire, MIN_TIMEOUT_CYCLES << prescaler);
   }
 
-  private expire(): void {
-    const { chip } = this;
+  function expire(): void {
     const control = chip.data[WDTCSR]!;
     if ((control & INTERRUPT) !== 0) chip.setInterruptFlag(TIMEOUT_INTERRUPT);
     if ((control & RESET) !== 0) {
       if ((control & INTERRUPT) === 0) {
-        this.onReset();
+        onReset();
         return;
       }
       // The first timeout only interrupts. The next one resets.
       chip.data[WDTCSR] = chip.data[WDTCSR]! & ~INTERRUPT;
     }
-    this.restart();
+    restart();
   }
 }

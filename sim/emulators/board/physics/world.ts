@@ -129,7 +129,7 @@ export class World {
     return { at: 'beside', pad: free.id };
   }
 
-  private standsAt(pad: string): Robot | null {
+  standsAt(pad: string): Robot | null {
     return (
       this.robots.find(({ track }) => track.stand.at !== 'outside' && track.stand.pad === pad) ??
       null

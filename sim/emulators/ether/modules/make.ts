@@ -46,7 +46,7 @@ const FAMILIES = {
 
 export type Family = keyof typeof FAMILIES;
 
-interface ModuleChoice extends ModuleOptions {
+export interface ModuleChoice extends ModuleOptions {
   readonly family: Family;
 }
 
