@@ -74,11 +74,7 @@ function reachesNextRoster(swarm: Swarm, robot: Host): boolean {
   const agreed = robot.disk.stored(swarm.crypto)?.agreed;
   if (!agreed) return true;
   const heard = swarm.robots.filter((other) => hearEachOther(swarm, robot, other));
-  return isQuorum(
-    swarm.members.versions.at(-1)!.roster,
-    agreed,
-    new Set(heard.map(({ index }) => index)),
-  );
+  return isQuorum(swarm.members.roster, agreed, new Set(heard.map(({ index }) => index)));
 }
 
 /** The robots that a pending change would add. A new leader may need their votes. */

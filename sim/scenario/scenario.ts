@@ -4,23 +4,19 @@
  */
 
 import {
-  type GuardName,
   hasController,
   MAX_OVERTAKES,
   MAX_PADS,
   MAX_ROBOTS,
-  type Roster,
   robotsAccept,
   type Timing,
 } from '../../src/protocol/index.ts';
 import type { SharedProfile, StallPattern } from '../../src/radio/profile.ts';
 import { RADIO_PROFILES } from '../../src/radio/profiles.ts';
 import { type TimingProfile, timingOf } from '../../src/radio/timing.ts';
-import type { ChargingSettings } from '../../src/roles/charging/index.ts';
 import type { FaultName, ScenarioEvent } from '../faults/faults.ts';
 import { MAX_DRIFT, MAX_REPLAYS } from '../faults/fields.ts';
-import type { FleetOptions } from '../world/fleet.ts';
-import type { Bodies } from '../world/swarm-options.ts';
+import type { SwarmSettings } from '../world/swarm-options.ts';
 
 /** Every radio has a timing profile of the same name. */
 export type RadioName = TimingProfile;
@@ -34,37 +30,17 @@ export function slowestRadio(radio: RadioName, links: readonly RadioName[] = [])
   return links.find(isSharedRadio) ?? radio;
 }
 
-export interface Scenario extends FleetOptions {
-  /** 0 .. 2^32-1. */
-  readonly seed: number;
-  /** Per zone: r1, r2 ... A robot's number is its rank. */
-  readonly robots: number;
-  /** How many robots, the last ones, are not members until an operator adds them. */
+export interface Scenario extends SwarmSettings {
   readonly late: number;
-  /** How many robots before those are visitors, which charge but never vote or lead. */
   readonly visitors: number;
-  /** Per zone: p1, p2 ... */
-  readonly pads: number;
-  /** Per zone: w1, w2 ... Each pad is reached through its own and the next, in a ring. */
   readonly corridors: number;
-  /**
-   * Who admits robots to the pads. With `robots` the pads are passive and not members. If there are
-   * corridors, pads always have controllers and this applies to the corridors.
-   */
-  readonly guard: GuardName;
-  /** The members of a swarm file, which must agree with the counts. A file cannot express it. */
-  readonly roster?: Roster | undefined;
   /** The name of the only zone. A file cannot express it. */
   readonly zone?: string | undefined;
-  /** Robots are identical and get their slots at run time. Spare slots cover lost disks. */
-  readonly anonymous: boolean;
   readonly radio: RadioName;
   /** Further links, which fail independently. With `radio`, at most one is a shared channel. */
   readonly links?: readonly RadioName[];
   /** The serial radio with a swarm file's module settings. A file cannot express it. */
   readonly channel?: SharedProfile | undefined;
-  /** The member that relays reports and commands over the serial radio. A file cannot express it. */
-  readonly gateway?: string | undefined;
   /** Replaces the stalls of the `wifi` radio; null for none, as on all other radios. */
   readonly stalls: StallPattern | null;
   /** The throughput of each network among the links. Unlimited if absent. */
@@ -73,15 +49,6 @@ export interface Scenario extends FleetOptions {
   /** Number of independent swarms, which do not hear each other. */
   readonly zones: number;
   readonly forMs: number;
-  /** How many times faster than real ones the bodies run. */
-  readonly speed: number;
-  /** Null for the default bodies, which vary slightly around `USUAL_PACE`. */
-  readonly bodies: Bodies | null;
-  /** Maximum rate error of the clocks, as a fraction. */
-  readonly drift: number;
-  readonly charging: ChargingSettings;
-  /** L2: how often a request may be overtaken. */
-  readonly maxOvertakes: number;
   /** Mixed at random, by the seed. */
   readonly faults: readonly FaultName[];
   readonly gains: readonly Gain[];

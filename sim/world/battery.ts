@@ -52,7 +52,6 @@ export class SimulatedBattery {
   /** An intermittent gauge fails either whenever the motors run, or only near the pads. */
   private readonly failsAtWork: boolean;
   private readonly pace: BatteryPace;
-  private readonly speed: number;
   private readonly random: RandomStream;
 
   constructor(kind: Battery, pace: BatteryPace, random: RandomStream) {
@@ -60,7 +59,6 @@ export class SimulatedBattery {
     this.pace = pace;
     this.playback = kind.recording ? new BatteryPlayback(kind.recording, pace) : null;
     this.kind = kind;
-    this.speed = speed;
     this.random = random;
     const lagMs = random.happens(0.5) ? random.between(0, MAX_LAG_MS) / speed : 0;
     this.voltage = new VoltageGauge(kind, lagMs, speed, random);
@@ -134,7 +132,7 @@ export class SimulatedBattery {
     if (charger === 'steady') return 1;
     const { after, lasts, share } = DISTURBANCES[charger];
     const draw = ([low, high]: readonly [number, number]): number =>
-      (this.random.between(low, high) * MINUTE_MS) / this.speed;
+      (this.random.between(low, high) * MINUTE_MS) / this.pace.speed;
     if (!this.disturbance) {
       const fromMs = nowMs + draw(after);
       this.disturbance = { fromMs, toMs: fromMs + draw(lasts) };
@@ -165,7 +163,9 @@ export class SimulatedBattery {
   }
 
   private isDisturbed(motorsRun: boolean, nowMs: number): boolean {
-    this.failsAtMs = motorsRun ? Math.min(this.failsAtMs, nowMs + SPIN_UP_MS / this.speed) : NEVER;
+    this.failsAtMs = motorsRun
+      ? Math.min(this.failsAtMs, nowMs + SPIN_UP_MS / this.pace.speed)
+      : NEVER;
     if (nowMs < this.failsAtMs) this.dueMs = Math.min(this.dueMs, this.failsAtMs);
     return nowMs >= this.failsAtMs;
   }
@@ -173,7 +173,7 @@ export class SimulatedBattery {
   private noiseAt(nowMs: number): number {
     if (nowMs >= this.noise.untilMs) {
       const points = this.random.below(2 * NOISE_POINTS + 1) - NOISE_POINTS;
-      this.noise = { points, untilMs: nowMs + NOISE_TICK_MS / this.speed };
+      this.noise = { points, untilMs: nowMs + NOISE_TICK_MS / this.pace.speed };
     }
     this.dueMs = Math.min(this.dueMs, this.noise.untilMs);
     return this.noise.points;

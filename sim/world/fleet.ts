@@ -49,25 +49,19 @@ export interface FleetOptions {
   readonly fleet?: Readonly<Record<string, RobotOverrides>> | undefined;
 }
 
-export interface RobotOverrides {
+type RobotTraits = Pick<FleetOptions, 'leaveMs' | 'jobs' | 'battery' | 'program'>;
+
+export interface RobotOverrides extends RobotTraits {
   /** These levels do not change the body, whose pace always refers to the swarm's levels. */
   readonly charging?:
     | (NumbersIn<'window' | 'robot'> & Pick<ChargingSettings, 'battery'>)
     | undefined;
   /** The pads that the robot fits. */
   readonly pads?: readonly PadIndex[] | undefined;
-  readonly leaveMs?: number | undefined;
-  readonly jobs?: Jobs | undefined;
-  readonly battery?: Battery | undefined;
-  readonly program?: ProgramKind | undefined;
 }
 
-export interface RobotProfile {
-  readonly program: ProgramKind | undefined;
-  readonly battery: Battery | undefined;
+export interface RobotProfile extends RobotTraits {
   readonly charging: ChargingSettings;
-  readonly leaveMs: number | undefined;
-  readonly jobs: Jobs | undefined;
 }
 
 /** The profile of the robot at `position`, counted from 0 in roster order. */

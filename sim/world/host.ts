@@ -277,13 +277,8 @@ export class Host implements BodyOwner, SlotHost {
     this.thawedAtMs = null;
     this.isShutDown = false;
     this.outlet = this.environment.makeTransmitQueue(this);
-    if (!this.slots) this.startMember();
-    else this.acquireSlot(this.slots);
-  }
-
-  private acquireSlot(slots: HostSlots): void {
-    const slot = slots.start();
-    if (!this.isRobot) this.startMember();
+    const slot = this.slots?.start();
+    if (slot === undefined || !this.isRobot) this.startMember();
     else if (slot !== null) this.takeSlot(slot, false);
     else {
       // An index outside the roster.

@@ -39,14 +39,15 @@ export class Membership implements Observer {
   private readonly crypto: Crypto;
   /** Visiting robots, which count toward no majority. */
   readonly visitors: readonly Host[];
-  private present: readonly Host[];
+  /** The robots that are members now. */
+  robots: readonly Host[];
 
   constructor(first: Roster, hosts: readonly Host[], crypto: Crypto) {
     this.versions = [{ roster: first, change: null, epoch: 0 }];
     this.hosts = hosts;
     this.sides = new Sides(hosts);
     this.crypto = crypto;
-    this.present = hosts.filter(({ index }) => isRobotMember(first, index));
+    this.robots = hosts.filter(({ index }) => isRobotMember(first, index));
     this.visitors = hosts.filter(({ index }) => robotAt(first, index)?.visitor);
   }
 
@@ -57,11 +58,6 @@ export class Membership implements Observer {
 
   get roster(): Roster {
     return this.versions.at(-1)!.roster;
-  }
-
-  /** The robots that are members now. */
-  get robots(): readonly Host[] {
-    return this.present;
   }
 
   /** Whether the member belongs to another side than the one that `history` describes. */
@@ -131,19 +127,18 @@ export class Membership implements Observer {
     this.history = history;
     this.versions.length = shared + 1;
     for (const { change, epoch, forced } of history.slice(shared)) {
-      const roster = applyChange(this.versions.at(-1)!.roster, change);
+      const roster = applyChange(this.roster, change);
       this.versions.push({ roster, change, epoch, forced });
       const host = this.hosts[change.place];
       if (host && 'disk' in change && !this.isApart(host))
         host.disk.lost = !this.acceptsDisk(change, host);
     }
-    const { roster } = this.versions.at(-1)!;
-    this.present = this.hosts.filter(({ index }) => isRobotMember(roster, index));
+    this.robots = this.hosts.filter(({ index }) => isRobotMember(this.roster, index));
   }
 
   /** Whether the running robots can elect a leader under the current and all pending rosters. */
   get canElect(): boolean {
-    const { roster } = this.versions[this.version]!;
+    const { roster } = this;
     const rosters = this.hosts.flatMap(({ disk }) => {
       const change = disk.stored(this.crypto)?.agreed?.change;
       return change ? [applyChange(roster, change)] : [];

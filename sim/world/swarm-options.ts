@@ -8,39 +8,53 @@ import type { SimulatedBody } from './body.ts';
 import type { FleetOptions } from './fleet.ts';
 import type { Host } from './host.ts';
 
-export interface SwarmOptions extends FleetOptions {
+/** The settings that a scenario passes to each of its swarms unchanged. */
+export interface SwarmSettings extends FleetOptions {
+  /** 0 .. 2^32-1. */
   readonly seed: number;
-  readonly zone: string;
+  /** Per zone: r1, r2 ... A robot's number is its rank. */
   readonly robots: number;
-  /** How many robots, the last ones, are not members at the start. Default: 0. */
+  /** How many robots, the last ones, are not members until an operator adds them. Default: 0. */
   readonly late?: number;
   /** How many robots before those are visitors, which charge but never vote or lead. Default: 0. */
   readonly visitors?: number;
+  /** Per zone: p1, p2 ... */
   readonly pads: number;
-  /** Replaces the roster that the counts describe, and must agree with them. */
-  readonly roster?: Roster | undefined;
-  /** Number of corridors that lead to the pads. Default: 0. */
+  /** Per zone: w1, w2 ... Each pad is reached through its own and the next, in a ring. Default: 0. */
   readonly corridors?: number;
-  /** Who admits robots to the pads or, if there are corridors, to the corridors. */
+  /**
+   * Who admits robots to the pads. With `robots` the pads are passive and not members. If there are
+   * corridors, pads always have controllers and this applies to the corridors.
+   */
   readonly guard: GuardName;
-  /** Robots are identical and get their slots at run time. Some slots are spare (`spareSlots`). */
+  /** The members of a swarm file, which must agree with the counts. A scenario file cannot express it. */
+  readonly roster?: Roster | undefined;
+  /** Robots are identical and get their slots at run time. Spare slots cover lost disks (`spareSlots`). */
   readonly anonymous: boolean;
-  readonly radio: RadioProfile;
-  /** Further links besides `radio`. */
-  readonly links?: readonly RadioProfile[];
-  /** Relays reports and commands. `radio` must be a shared channel, and the only link. */
+  /**
+   * The member that relays reports and commands. The radio must be a shared channel, and the only
+   * link. A scenario file cannot express it.
+   */
   readonly gateway?: string | undefined;
-  readonly timing: Timing;
   /** Maximum rate error of the clocks, as a fraction. */
   readonly drift: number;
   /** How many times faster than real ones the bodies run. */
   readonly speed: number;
-  /** Null for the default bodies. */
+  /** Null for the default bodies, which vary slightly around `USUAL_PACE`. */
   readonly bodies: Bodies | null;
+  readonly charging: ChargingSettings;
+  /** L2: how often a request may be overtaken. */
+  readonly maxOvertakes: number;
+}
+
+export interface SwarmOptions extends SwarmSettings {
+  readonly zone: string;
+  readonly radio: RadioProfile;
+  /** Further links besides `radio`. */
+  readonly links?: readonly RadioProfile[];
+  readonly timing: Timing;
   /** Bodies may get defects: they collide on a pad, and S8, S9, L5 and L6 are checked. */
   readonly imperfectBodies?: boolean;
-  readonly charging: ChargingSettings;
-  readonly maxOvertakes: number;
   /** Maximum duration of a save. */
   readonly diskMs: number;
   readonly traceFrames: boolean;
