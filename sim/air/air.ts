@@ -121,13 +121,13 @@ export class Air {
   /** Uses up the station's air time for the current window, if the radio has a duty cycle. */
   exhaustDutyCycle(station: number): void {
     this.check(station);
-    this.channel?.exhaustDutyCycle(station);
+    this.channel?.dutyCycle?.exhaust(station, this.options.timeline.nowMs);
   }
 
   /** Restores the station's full air-time budget. */
   refillDutyCycle(station: number): void {
     this.check(station);
-    this.channel?.refillDutyCycle(station);
+    this.channel?.dutyCycle?.refill(station, this.options.timeline.nowMs);
   }
 
   /** Sends over a switched medium. All receivers get the frame at once, as from a broker. */

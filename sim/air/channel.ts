@@ -26,7 +26,7 @@ export class Channel implements ChannelPort {
   private readonly drainedMs: Float64Array;
   /** The time that a UART needs for a full receive buffer. */
   private readonly roomMs: number;
-  private readonly dutyCycle: DutyCycle | null;
+  readonly dutyCycle: DutyCycle | null;
   private readonly transmitters: readonly Transmitter[];
   /** By station: its current transmission. */
   private readonly onAir: (Flight | null)[];
@@ -66,14 +66,6 @@ export class Channel implements ChannelPort {
 
   unsent({ from, bytes }: Sending, reason: UnsentReason): void {
     this.options.listener.onUnsent(from, bytes, reason);
-  }
-
-  exhaustDutyCycle(station: number): void {
-    this.dutyCycle?.exhaust(station, this.options.timeline.nowMs);
-  }
-
-  refillDutyCycle(station: number): void {
-    this.dutyCycle?.refill(station, this.options.timeline.nowMs);
   }
 
   stationDown(station: number): void {

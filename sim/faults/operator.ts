@@ -199,7 +199,7 @@ function namedResume({ role }: Host): Verb {
   return role?.describe().disabled ? 'enable' : 'resume';
 }
 
-function isUp({ alive, disk }: Host): boolean {
+export function isUp({ alive, disk }: Host): boolean {
   return alive && !disk.lost;
 }
 

@@ -10,6 +10,7 @@ import { afterNextMove, type IMPERFECT_EVENTS } from './imperfect.ts';
 import { type EventOf, event, type FaultTable } from './kind.ts';
 import type { DISK_EVENTS } from './machines.ts';
 import type { MEMBERSHIP_EVENTS } from './membership.ts';
+import { isUp } from './operator.ts';
 import type { OPERATOR_EVENTS, UPDATE_EVENTS } from './operator-actions.ts';
 import type { SITE_EVENTS } from './site.ts';
 
@@ -308,15 +309,11 @@ function retire(context: Context, robot: string): void {
   if (!members.robots.some(({ name }) => name === robot)) {
     const rank = roster.robots.find(({ id }) => id === robot)?.rank ?? null;
     context.inject({ do: 'change-members', robot, how: 'add', rank });
-  } else if (members.robots.length > 2 && members.robots.every(isHealthy)) {
+  } else if (members.robots.length > 2 && members.robots.every(isUp)) {
     context.inject({ do: 'change-members', robot, how: 'remove', rank: null });
     const afterMs = context.randomBodyMinutes(0.1, 4);
     context.injectLater(afterMs, { do: 'travel', robot, forMs: aWhile(context) });
   }
-}
-
-function isHealthy({ alive, disk }: Host): boolean {
-  return alive && !disk.lost;
 }
 
 /** An operator takes a robot out of service, and other commands and restarts must not move it. */
