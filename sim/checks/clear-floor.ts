@@ -61,7 +61,7 @@ export class ClearFloor extends InformedCheck {
     const leftPad = command.do === 'leave' ? host.body!.onPad : null;
     const pad = command.do === 'approach' ? command.pad : leftPad;
     if (pad === null) return;
-    // corridors.ts judges a robot that enters without a lease.
+    // `FreeCorridors` judges a robot that enters without a lease.
     for (const corridor of corridorsTo(this.swarm.roster, pad))
       if (this.stays.grantOf(host, corridor)?.isLive) this.judge(host, corridor);
   }

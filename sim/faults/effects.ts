@@ -3,7 +3,7 @@
  * each ends after its duration or at the next heal.
  */
 import type { Impairments } from '../air/impairments.ts';
-import { RobotBody, robotBodyOf } from '../world/body.ts';
+import { type RobotBody, robotBodyOf } from '../world/body.ts';
 import type { Host } from '../world/host.ts';
 import type { Swarm } from '../world/swarm.ts';
 import { LinkCuts } from './cuts.ts';
