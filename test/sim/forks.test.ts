@@ -423,7 +423,7 @@ test('random faults do not let removed robots with empty disks outnumber the fir
   const { swarm, host, runOnly, force } = swarmOf('lan', { robots: 5 });
   runOnly('r1');
   for (const id of ['r2', 'r3', 'r4', 'r5']) force('r1', { how: 'remove', id });
-  const context = { effects: { swarm } } as FaultContext;
+  const context = { swarm } as FaultContext;
   const allowed = ['r2', 'r3', 'r4'].map((id) => {
     const mayLose = mayLoseDisk(context, host(id));
     host(id).loseDisk();
