@@ -11,7 +11,6 @@ import { plainLine } from '../../src/common/plain-text.ts';
 import { FLAG, fields, list, TEXT, WHOLE } from '../../src/common/shape.ts';
 import { memberIds, memberOf, robotAt } from '../../src/protocol/index.ts';
 import type { CommandSender, ReceivedReply } from '../../src/runtime/command-sender.ts';
-import { hex } from '../../src/wire/bytes.ts';
 import { CHALLENGE_PATTERN, NONCE_BYTES, signCommand } from '../../src/wire/command-signature.ts';
 import { type KeyRing, mergeRings, type RingKey, sendingKey } from '../../src/wire/keyring.ts';
 import { nodeCrypto } from '../platform/crypto.ts';
@@ -53,7 +52,7 @@ export function commandSigner(
     const listing = zonesByMember.get(recipient) ?? [];
     let ring = firstRing(listing.length > 0 ? listing : zones, ringOf);
     if (typeof ring === 'string') return withCause(await exchange(payload), ring);
-    const nonce = hex(randomBytes(NONCE_BYTES));
+    const nonce = randomBytes(NONCE_BYTES).toHex();
     const sendSigned = (key: RingKey, challenge: string) => {
       const content = { topic, fields: payload, challenge, nonce };
       return exchange({ ...payload, transaction: signCommand(nodeCrypto, key, content) });
@@ -75,7 +74,7 @@ export function commandSigner(
       const preferred = [sendingKey(ring), ...ring.keys.toReversed()];
       const shared = preferred.find(({ id }) => offer.keyIds.includes(id));
       // The key is the swarm's own, but one side has missed a rotation.
-      if (!shared && !offer.required && offer.namespace === hex(ring.namespace)) {
+      if (!shared && !offer.required && offer.namespace === ring.namespace.toHex()) {
         const fix = keyMismatchFix(ring.sendingId, offer.keyIds);
         warnOnce(`sending the command to ${recipient} without a signature: ${fix}`);
         return sendUnsigned();

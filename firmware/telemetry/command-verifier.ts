@@ -8,7 +8,6 @@
 import { allRobots } from '../../src/protocol/index.ts';
 import type { OrderName } from '../../src/roles/member/orders.ts';
 import type { Random } from '../../src/runtime/ports.ts';
-import { hex } from '../../src/wire/bytes.ts';
 import { isSignedWith, parseSignature } from '../../src/wire/command-signature.ts';
 import { type KeyRing, keyOf } from '../../src/wire/keyring.ts';
 import { nodeCrypto } from '../platform/crypto.ts';
@@ -102,7 +101,7 @@ export class CommandVerifier {
   private challengeFor(command: Command): Challenge {
     const { config, owner, ring, nowMs, random } = this.options;
     if (this.issued.length === 0 || !this.isValid(this.issued[0]!, 0.5)) {
-      const text = hex(new Uint8Array(Uint32Array.of(random.uint32(), random.uint32()).buffer));
+      const text = new Uint8Array(Uint32Array.of(random.uint32(), random.uint32()).buffer).toHex();
       this.issued = [{ text, issuedAtMs: nowMs(), used: new Map() }, ...this.issued.slice(0, 1)];
     }
     const { namespace, keys } = ring();
@@ -110,7 +109,7 @@ export class CommandVerifier {
       challenge: this.issued[0]!.text,
       zone: config.zone,
       visitor: allRobots(config.roster).some(({ id, visitor }) => id === owner.id && visitor),
-      namespace: hex(namespace),
+      namespace: namespace.toHex(),
       keyIds: keys.map(({ id }) => id),
       required: mustBeSigned(config, command),
     };

@@ -38,10 +38,6 @@ export function characters(bytes: Uint8Array): string {
   return text;
 }
 
-export function hex(bytes: Uint8Array): string {
-  return bytes.toHex();
-}
-
 /** Compares in constant time, so that timing does not reveal how much of a forged tag matches. */
 export function equalBytes(a: Uint8Array, b: Uint8Array): boolean {
   let difference = a.length ^ b.length;

@@ -4,7 +4,7 @@
  * It takes the place of the command's transaction, which has up to 64 characters.
  */
 
-import { equalBytes, hex, utf8 } from './bytes.ts';
+import { equalBytes, utf8 } from './bytes.ts';
 import type { Crypto } from './crypto.ts';
 import { KEY_BYTES, type RingKey } from './keyring.ts';
 
@@ -58,7 +58,7 @@ export function signCommand(
   );
   const commandKey = crypto.hkdfSha256(key, utf8('roost v1 command'), KEY_BYTES);
   const tag = crypto.hmacSha256(commandKey, utf8([head, topic, ...lines].join('\n')));
-  return `${head}.${hex(tag.subarray(0, TAG_BYTES))}`;
+  return `${head}.${tag.subarray(0, TAG_BYTES).toHex()}`;
 }
 
 export function isSignedWith(

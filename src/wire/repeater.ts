@@ -7,7 +7,6 @@
  * ones are rare and short, so such frames are limited in rate and size.
  */
 import type { MemberIndex } from '../protocol/index.ts';
-import { hex } from './bytes.ts';
 import { type Frame, type FrameCodec, type FrameHeader, HEADER_BYTES, TAG_BYTES } from './frame.ts';
 
 interface RepeaterOptions {
@@ -45,7 +44,7 @@ export class Repeater {
     const frame = codec.open(bytes);
     if (typeof frame === 'string' ? frame !== 'not-ours' : frame.source === self) return false;
     // Include the tag, because a member that lost its disk reuses header numbers.
-    const name = hex(bytes.subarray(0, HEADER_BYTES)) + hex(bytes.subarray(-TAG_BYTES));
+    const name = bytes.subarray(0, HEADER_BYTES).toHex() + bytes.subarray(-TAG_BYTES).toHex();
     if (this.repeated.has(name)) return false;
     if (typeof frame === 'string' ? !this.mayPassUnread(bytes.length) : this.isOld(frame))
       return false;

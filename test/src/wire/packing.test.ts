@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { requestNumber } from '../../../src/protocol/index.ts';
-import { hex, utf8 } from '../../../src/wire/bytes.ts';
+import { utf8 } from '../../../src/wire/bytes.ts';
 import { Malformed } from '../../../src/wire/fields.ts';
 import {
   packLastServed,
@@ -100,7 +100,7 @@ describe('text', () => {
     await fc.assert(
       fc.property(fc.string({ unit: 'grapheme' }), (value) => {
         expect(utf8(value)).toEqual(new Uint8Array(Buffer.from(value, 'utf8')));
-        expect(hex(utf8(value))).toBe(Buffer.from(value, 'utf8').toString('hex'));
+        expect(utf8(value).toHex()).toBe(Buffer.from(value, 'utf8').toString('hex'));
       }),
     );
   });
