@@ -193,7 +193,7 @@ export function writeSetup(root: string, setup: Setup): string {
 
 /** What the code in `checkout` makes of a setup for robot r1, with the parent of `root` as `@BASE`. Throws if it refuses. */
 export async function resolveSetup(checkout: string, root: string, setup: Setup) {
-  const [{ loadSwarm }, { loadKeyMaterial }, { memberCredentials }, { parseBrokerUrl }] =
+  const [{ loadSwarm }, { loadKeyFile }, { memberCredentials }, { parseBrokerUrl }] =
     await Promise.all(
       ['config/load', 'settings/key', 'mqtt/broker-access', 'settings/broker-url'].map((name) =>
         importFrom(checkout, `firmware/${name}.ts`),
@@ -207,7 +207,7 @@ export async function resolveSetup(checkout: string, root: string, setup: Setup)
   const { kind, port, folder, file: boardFile } = config.boards.get('r1');
   const resolved = {
     ...{ file, zone, state, key, radio, timing, charging },
-    keyBytes: Buffer.from(loadKeyMaterial(config, env, 'r1').key).toString('hex'),
+    keyBytes: Buffer.from(loadKeyFile(config, 'r1', env).ring.keys[0].key).toString('hex'),
     credentials: memberCredentials(config, 'r1', env),
     broker: radio.mqtt && parseBrokerUrl(radio.mqtt),
     board: { kind, port, folder, file: boardFile?.replace(checkout, '@CHECKOUT') },
