@@ -4,7 +4,7 @@ import type { ChargesAnswer } from '../../view/charges.ts';
 import type { LogbookAnswer, LogbookEntry } from '../../view/logbook.ts';
 import type { SeriesAnswer } from '../../view/wire.ts';
 import { AlarmHelp } from '../manual-link.tsx';
-import { MemberLink, useName } from '../member-name.tsx';
+import { MemberLink } from '../member-name.tsx';
 import { type Range, RangeButtons } from '../range-buttons.tsx';
 import { store, useView } from '../store.ts';
 import { DAY_MS, useRecent } from '../timeline/use-history-query.ts';
@@ -41,7 +41,6 @@ export function MemberHistory(props: Props) {
 }
 
 function Records({ kind, id, range: { name, lengthMs } }: Props & { readonly range: Range }) {
-  const memberName = useName(id);
   const member = encodeURIComponent(id);
   const logbook = useRecent<LogbookAnswer>(`logbook?member=${member}`, lengthMs);
   const charges = useRecent<ChargesAnswer>(`charges?${kind}=${member}`, lengthMs);
@@ -57,7 +56,7 @@ function Records({ kind, id, range: { name, lengthMs } }: Props & { readonly ran
       <Logbook {...logbook.answer} />
       {levels.answer !== null && (
         <BatteryChart
-          robot={memberName}
+          robot={id}
           answer={levels.answer}
           lengthMs={Math.min(lengthMs, store.nowMs.peek() - sinceMs)}
           nowMs={store.nowMs.peek()}

@@ -71,6 +71,18 @@ test("a robot's panel draws its battery, and marks gaps in the data", async () =
   expect(await axeFindings(opened.page)).toEqual([]);
 });
 
+test('the battery of a robot with a display name is drawn too', async () => {
+  const view = fakeSwarm({ robots: 2 });
+  const robots = { ...view.robots, r1: { ...view.robots.r1!, name: 'Rosie' } };
+  const named = await openFakeMonitor({ view: { ...view, robots }, history: chargeHistory(nowMs) });
+  onTestFinished(() => named.close());
+  const { page, close } = await openPage(browser(), `${named.url}#swarm/r1`);
+  onTestFinished(close);
+  const panel = page.getByRole('dialog', { name: 'Rosie' });
+  await panel.locator('.logbook').waitFor();
+  expect(await dataOf(panel.locator('figcaption'))).toBe('20 90');
+});
+
 test('without a history, no pad claims zero charges, and a panel gives the reason', async () => {
   const view = fakeSwarm({ robots: 2 });
   const none = { ...view.hub, historyBytes: null, historySinceMs: null };
