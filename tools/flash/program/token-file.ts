@@ -6,6 +6,7 @@
  */
 
 import { decodeText } from '../../../firmware/config/index.ts';
+import { parseTokenLine } from '../../../monitor/web/tokens.ts';
 import type { Secret } from './secret-search.ts';
 
 interface TokenLine {
@@ -28,7 +29,7 @@ export interface TokenEvidence {
 export const ACCESS_TOKENS = "a monitor's access tokens";
 
 const INSPECTED_BYTES = 64 * 1024;
-const LINE = /^(\S{1,64})\s+([\x21-\x7e]{16,512})(?:\s+read-only)?$/;
+const NAME_AND_TOKEN = /^\S{1,64} \S{16,512}$/;
 /** The output of `openssl rand -hex 24`, as in the manual. No common checksum has this length. */
 const GENERATED = /^\W?[0-9a-f]{48}\W?$/i;
 const DIGEST = /^[0-9a-f]{32,}$/i;
@@ -63,15 +64,15 @@ export function readTokenFile(
   return personal.some(({ token }) => RANDOM.test(token)) ? { level: 'own', what, tokens } : null;
 }
 
-/** Empty unless every line is blank, a comment or `NAME TOKEN [read-only]`. */
+/** Empty unless every line is blank, a comment or a token's line. */
 function tokenLines(content: Buffer): TokenLine[] {
   const lines = decodeText(content.subarray(0, INSPECTED_BYTES)).split('\n');
   if (content.length > INSPECTED_BYTES) lines.pop();
   const found: TokenLine[] = [];
   for (const line of lines.map((each) => each.trim())) {
     if (line === '' || line.startsWith('#')) continue;
-    const [, name, token] = LINE.exec(line) ?? [];
-    if (name === undefined || token === undefined) return [];
+    const { name = '', token = '' } = parseTokenLine(line) ?? {};
+    if (!NAME_AND_TOKEN.test(`${name} ${token}`)) return [];
     found.push({ name, token: token.replace(/^(["'`])(.+)\1$/, '$2') });
   }
   return found;

@@ -26,6 +26,7 @@ describe('a token file', () => {
     'a generated token': `alice ${TOKEN}\n`,
     'a typed token': `alice ${TYPED}`,
     'a read-only token': `alice ${TYPED}\nwall ${TOKEN} read-only\n`,
+    'a token for charging': `alice ${TYPED}\nsoftware ${TOKEN} charging\n`,
     'a token of digits': 'alice 4711081542424711\n',
     'a UUID': 'ann@example.com 550e8400-e29b-41d4-a716-446655440000\n',
     'a token as long as a checksum': `alice ${SHA256}\n`,
