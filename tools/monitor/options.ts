@@ -51,7 +51,7 @@ export function addMonitorCommand(program: Command): void {
     )
     .option(
       '--tokens <file>',
-      'file with NAME TOKEN [read-only] lines; without it or a hub, the page is read-only',
+      'file with NAME TOKEN [read-only|charging] lines; without it or a hub, the page is read-only',
     )
     .option('--tls-cert <file>', 'certificate for HTTPS, as PEM (default: a self-signed one)')
     .option('--tls-key <file>', 'private key of --tls-cert, as PEM')
