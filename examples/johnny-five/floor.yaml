@@ -10,7 +10,7 @@ pins:
   # The direction in which each sensor looks, in degrees.
   infrared: { A3: 0, A4: 180 }
 
-# The dock stands at [2.4, 0]. Each robot has a branch and a resting strip.
+# The dock stands at [2.4, 0], unless you set a `size`. Each robot has a branch and a resting strip.
 tape:
   - [[2.4, 0], [2.4, 0.6], [2.409, 0.704], [2.436, 0.805], [2.48, 0.9], [2.54, 0.986], [2.614, 1.06], [3.38, 1.702]]
   - [[2.864, 1.151], [3.323, 1.537]]
