@@ -22,11 +22,11 @@ const CAMPAIGN_NICENESS = 7;
 type Lanes = Record<'campaigns' | 'alone' | 'processes' | 'machines', Job[]>;
 
 /** In these folders, an area emulates chips or many floors, which fall behind real time under load. */
-const RUNS_ALONE: Readonly<Record<string, string>> = {
-  bench: 'system',
-  hardware: 'system',
-  rovers: 'integration',
-  floor: 'integration',
+const RUNS_ALONE: Readonly<Record<string, readonly string[]>> = {
+  bench: ['system'],
+  hardware: ['system'],
+  rovers: ['integration', 'system'],
+  floor: ['integration'],
 };
 
 export function planLanes(areas: readonly string[], tests: readonly TestFile[]): Lanes {
@@ -40,7 +40,7 @@ export function planLanes(areas: readonly string[], tests: readonly TestFile[]):
       : 'machines';
     const laneOf = (test: TestFile): keyof Lanes => {
       if (test.project.startsWith('campaigns')) return 'campaigns';
-      return area in RUNS_ALONE && provisionOf(test) === RUNS_ALONE[area] ? 'alone' : shared;
+      return RUNS_ALONE[area]?.includes(provisionOf(test) ?? '') ? 'alone' : shared;
     };
     for (const [lane, files] of Map.groupBy(own, laneOf)) {
       const projects = [...new Set(files.map(({ project }) => project))];

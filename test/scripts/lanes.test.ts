@@ -23,7 +23,8 @@ test('only campaigns have a low priority, and the integration tests that run bes
 
 test('every area with a test of an emulated board declares that', () => {
   const emulating = Object.values(lanes).flat().filter(has('system-boards'));
-  expect(emulating).toEqual(lanes.alone.filter(has('system')));
+  expect(emulating).not.toEqual([]);
+  expect(emulating).toEqual(lanes.alone.filter(has('system-boards')));
 });
 
 test('only campaigns run beside emulated chips and floors', async () => {
