@@ -543,12 +543,17 @@ describe.concurrent('the place', () => {
   );
 
   test('a restart does not renew the free undockings', async (context) => {
-    const robot = await start(context, 'def dock(pad): return False\ndef undock(): note("undock")');
+    // Only an undocking that takes twice as long as its docking counts.
+    const undock = 'import time\ndef undock(): note("undock"); time.sleep(1)';
+    const robot = await start(context, `def dock(pad): return False\n${undock}`);
     const undockings = [];
     for (let run = 0; run < 2; run += 1) {
       for (let attempt = 0; attempt < 2; attempt += 1) {
+        const before = robot.reports.length;
         robot.send('approach');
-        await robot.shows({ place: 'approaching' });
+        // The attempt can be over before the next check.
+        const hasBegun = () => robot.reports.slice(before).some(({ place }) => place !== 'away');
+        await until('the attempt begins', hasBegun);
         await robot.shows({ place: 'away' });
       }
       undockings.push(robot.calls.match(/undock/g)!.length);
