@@ -34,7 +34,8 @@ test('one flash upgrades the hub, and keeps its secrets, link and history', asyn
   expect(stderr).not.toMatch(/\bwarn/i);
   links = links.map((link) => link.replace('http:', 'https:'));
   expect(linksIn(stdout)).toEqual(links);
-  expect(await site.run(SUMS)).toEqual(sums);
+  // The account for the owner's software is new.
+  expect(await site.run(`${SUMS} | grep -v /software.password`)).toEqual(sums);
   expect(entries).not.toEqual([]);
   expect(await logbook()).toEqual(expect.arrayContaining(entries));
   await expectTurns(site, 'r1', 'r2');
