@@ -26,9 +26,10 @@ while True:
 
 const site = useSite('bookworm');
 
-test('the rover is deployed without npm install, docks, charges and clears the lane', async () => {
+test('the rover passes its test, is deployed without npm install, charges, and passes the bench', async () => {
   await site.run('npm install -g ~/roost-*.tgz');
   await site.run('roost init --robots 1 --board johnny-five --hub p1 --ssh pi@%id.local');
+  await site.run('roost test --report run.html');
   site.append('swarm.yaml', 'battery: { gauge: voltage, charge: 120s, measured: true }\n');
 
   const options = { folder: site.home, seed: SEED, speed: 120, firstPercent: [40, 45] } as const;
@@ -49,5 +50,6 @@ test('the rover is deployed without npm install, docks, charges and clears the l
   const { percent } = rover.pack;
   expect(await watch(400, () => rover.lanes.length === 0)).toBe(true);
   expect(rover.pack.percent).toBeGreaterThan(percent + 30);
+  await site.run('roost bench r1 --check --ssh');
   expect(floor.judge.summary.contacts).toEqual({ inLanes: 0, elsewhere: 0, withWalls: 0 });
 });
