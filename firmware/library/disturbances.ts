@@ -14,10 +14,3 @@ export async function confirmBoards(): Promise<void> {
   inquiries.publish(answers);
   await Promise.all(answers);
 }
-
-/** Ends the program with an uncaught exception, outside of any caller's `try`. */
-export function crash(error: unknown): void {
-  process.nextTick(() => {
-    throw error;
-  });
-}

@@ -18,7 +18,7 @@ import { openPort } from '../../hardware/serial/open-port.ts';
 import { writeAtOnce } from '../../hardware/serial/write-at-once.ts';
 import { monotonicClock } from '../platform/clock.ts';
 import { clockTimer } from '../platform/timer.ts';
-import { crash, disturbances, inquiries } from './disturbances.ts';
+import { disturbances, inquiries } from './disturbances.ts';
 import { DriveSupervisor } from './drive-supervisor.ts';
 import { DriveWatch, type JohnnyFive, OPT_OUT } from './drive-watch.ts';
 import { DRIVE_CLASSES } from './drives.ts';
@@ -74,7 +74,7 @@ export async function openBoard<Board>(
     hasMotorPins: options.motorPins !== undefined,
   });
   const motorPins = plan.guarded.map(({ pin }) => devicePin(pin));
-  supervisor = new DriveSupervisor(live, watch, motorPins, { onDisturbance, onFatal: crash });
+  supervisor = new DriveSupervisor(live, watch, motorPins, { onDisturbance, onFatal });
   supervisor.renew();
   setInterval(() => supervisor.renew(), motorGrantEveryMs(plan.deadMan)).unref();
   inquiries.subscribe((answers) => (answers as Promise<void>[]).push(supervisor.confirm()));
@@ -171,7 +171,7 @@ function connect(
       void link.close();
       const error = new Error(reason);
       disturbances.publish(error);
-      crash(error);
+      onFatal(error);
     },
   });
   return promise;
@@ -181,4 +181,10 @@ function onDisturbance(error: Error): void {
   // Without `runRobot`, nothing else would tell the owner.
   if (!disturbances.hasSubscribers) console.warn(error.message);
   disturbances.publish(error);
+}
+
+function onFatal(error: Error): void {
+  process.nextTick(() => {
+    throw error;
+  });
 }
