@@ -27,13 +27,13 @@ jobs:
           - .ci/full package
           - .ci/full hub
           - .ci/full sites
+          - .ci/full rovers
           - .ci/full normal-day
           - .ci/full outages
           - .ci/full installation
           - .ci/full machines
           - .ci/full upstream
           - .ci/full flash
-          - .ci/full rovers
           - .ci/full floor
           - .ci/full python
           - .ci/full processes
