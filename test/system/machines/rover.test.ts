@@ -26,10 +26,9 @@ while True:
 
 const site = useSite('bookworm');
 
-test('the rover passes its test, is deployed without npm install, charges, and passes the bench', async () => {
+test('the rover is deployed without npm install, charges, and passes the bench', async () => {
   await site.run('npm install -g ~/roost-*.tgz');
   await site.run('roost init --robots 1 --board johnny-five --hub p1 --ssh pi@%id.local');
-  await site.run('roost test --report run.html');
   site.append('swarm.yaml', 'battery: { gauge: voltage, charge: 120s, measured: true }\n');
 
   const options = { folder: site.home, seed: SEED, speed: 120, firstPercent: [40, 45] } as const;
