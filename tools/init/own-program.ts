@@ -76,7 +76,11 @@ export function roverNote({ hardware }: OwnProgram): string {
 export function programFilesOf(
   { main, examples, projectFiles }: OwnProgram,
   folder: string,
+  robots: number,
 ): [name: string, text: () => string][] {
+  // A floor may place only the swarm's own robots.
+  const fitted = (name: string, text: string): string =>
+    robots === 1 && name.endsWith('floor.yaml') ? text.replace(/^ {2}r2:.*\n/m, '') : text;
   const missing = Object.entries(projectFiles).filter(([name]) => !existsSync(join(folder, name)));
   const named = (text: string): string =>
     main.endsWith('.mts')
@@ -85,7 +89,7 @@ export function programFilesOf(
   return [
     ...examples.map((name): [string, () => string] => [
       named(basename(name)),
-      () => named(readFileSync(exampleFile(name), 'utf8')),
+      () => named(fitted(name, readFileSync(exampleFile(name), 'utf8'))),
     ]),
     ...missing.map(([name, text]): [string, () => string] => [name, () => text(folder)]),
   ];

@@ -37,6 +37,14 @@ describe.each(['typescript', 'johnny-five'])('--board %s', (board) => {
 });
 
 describe('--board johnny-five', () => {
+  test.each([
+    [1, ['r1']],
+    [2, ['r1', 'r2']],
+  ])('the floor of %i rovers places exactly those', async (robots, ids) => {
+    const { read } = await init(`--board johnny-five --robots ${robots}`);
+    expect(read('floor.yaml').match(/\br\d(?=: )/g)).toEqual(ids);
+  });
+
   test('writes as many robots as the tape has branches, and check accepts them', async () => {
     const { cwd, read, stderr } = await init('--board johnny-five');
     expect(read('swarm.yaml').match(/id: r\d/g)).toEqual(['id: r1', 'id: r2']);
