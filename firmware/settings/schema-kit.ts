@@ -4,20 +4,14 @@
  */
 
 import type * as z from 'zod';
+import { described } from '../../hardware/board/described.ts';
+
+export { described };
 
 export interface SchemaKit {
   readonly z: typeof z;
   /** The schema of a broker's URL. */
   brokerUrl(description: string): z.ZodString;
-}
-
-/** A setting. Editors and error messages show its description and its examples. */
-export function described<Schema extends z.ZodType>(
-  schema: Schema,
-  description: string,
-  ...examples: unknown[]
-): Schema {
-  return schema.meta({ description, examples });
 }
 
 /** Like `described`, for a setting that may be absent. */

@@ -3,14 +3,7 @@
 import * as z from 'zod';
 import type { Level } from './board.ts';
 import { CHEMISTRY_SPELLINGS } from './chemistry.ts';
-
-export function described<Schema extends z.ZodType>(
-  schema: Schema,
-  description: string,
-  ...examples: unknown[]
-): Schema {
-  return schema.meta({ description, examples });
-}
+import { described } from './described.ts';
 
 /** Valid pin names depend on the model, so validate-pins.ts checks them. */
 export function pin(description: string, example: string) {

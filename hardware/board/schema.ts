@@ -4,13 +4,13 @@
  */
 
 import * as z from 'zod';
+import { described } from './described.ts';
 import {
   battery,
   between,
   contact,
   currentSensor,
   deadManOf,
-  described,
   drive,
   led,
   level,

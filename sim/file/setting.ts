@@ -1,16 +1,11 @@
 /** Describes the settings of a scenario file, for messages and for the JSON Schema of editors. */
 
 import type * as z from 'zod';
+import { described } from '../../hardware/board/described.ts';
 import * as fields from '../faults/fields.ts';
 import { schemaOf } from './event-schemas.ts';
 
-export function described<Schema extends z.ZodType>(
-  schema: Schema,
-  description: string,
-  ...examples: unknown[]
-) {
-  return schema.meta({ description, examples });
-}
+export { described };
 
 /** A setting that a file may omit. */
 export function setting<Schema extends z.ZodType>(
