@@ -4,7 +4,6 @@ import { loadZones, type SwarmConfig } from '../../firmware/config/index.ts';
 import { commandFor } from '../../firmware/index.ts';
 import { defaultReplyTimeout } from '../../monitor/host/reply-timeout.ts';
 import { formatList } from '../../monitor/view/format.ts';
-import { resumeVerbOf } from '../../monitor/view/members.ts';
 import { parseTime } from '../../src/common/duration.ts';
 import { formatDuration } from '../../src/common/format.ts';
 import { ORDERS } from '../../src/roles/index.ts';
@@ -41,17 +40,13 @@ export async function run(typed: string, command: OperatorCommand): Promise<void
     members: involvedMembers(zones, target),
   });
   const failure = await whyNotReady(swarm);
-  const robot = swarm.view().robots[target.id];
-  const sent = verb === 'resume' ? resumeVerbOf(robot) : verb;
   const charge = chargeFields(zones[0]!, command);
-  const send = (name: typeof sent): Promise<Reply> =>
+  const send = (name: typeof verb): Promise<Reply> =>
     deliver(swarm, target, { ...command, verb: name, moved, timeoutMs, charge });
-  let reply = failure ?? (await send(sent));
-  // Over a radio, a state follows its change late, and may not show yet that the robot is disabled.
-  if (sent === 'resume' && robot?.via && reply.outcome === 'refused') {
-    const enabled = await send('enable');
-    if (enabled.outcome === 'ok') reply = enabled;
-  }
+  let reply = failure ?? (await send(verb));
+  // Only a signature's refusal has a code. The robot's state cannot decide this, as it may be late.
+  const isDisabled = kind === 'robot' && reply.outcome === 'refused' && !reply.code;
+  if (verb === 'resume' && isDisabled) reply = await send('enable');
   if (command.wait) reply = await awaitResult(swarm, target, reply, { ...charge, timeoutMs });
   const planned = charge.until && `has a deadline in ${formatDuration(parseTime(charge.until)!)}`;
   printReply(target, reply, { ...command, accepted: planned ?? accepted });

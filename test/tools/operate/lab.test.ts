@@ -16,13 +16,14 @@ async function openLab() {
     if (id === undefined) return;
     const { transaction, moved } = JSON.parse(String(payload));
     sent.push(moved ? `${id} moved ${moved}` : topic.endsWith('/enable') ? `${id} enable` : id);
-    if (answers[id] !== null)
-      broker.publish(
-        `${topic}/reply`,
-        JSON.stringify({ status: 'ok', ...answers[id], transaction }),
-      );
+    const refuses = disabled.has(id) && topic.endsWith('/resume');
+    const answer = refuses ? { status: 'error', error: `${id} is disabled` } : answers[id];
+    if (answer !== null)
+      broker.publish(`${topic}/reply`, JSON.stringify({ status: 'ok', ...answer, transaction }));
   };
+  const disabled = new Set<string>();
   const report = (id: string, availability: string, state: object = {}) => {
+    if ('disabled' in state) disabled.add(id);
     const base = `roost/lab/${id.startsWith('r') ? 'robots' : 'pads'}/${id}`;
     broker.publish(`${base}/availability`, availability, true);
     broker.publish(`${base}/state`, JSON.stringify({ t: Date.now(), ...state }), true);
@@ -186,7 +187,7 @@ test('only a resume that names a disabled robot ends that, and --all succeeds wi
     stderr: expect.stringContaining('roost resume r1'),
   });
   expect((await roost('resume Rosie')).code).toBe(0);
-  expect(sent.filter((line) => line.startsWith('r1'))).toEqual(['r1 enable']);
+  expect(sent.filter((line) => line.startsWith('r1'))).toEqual(['r1', 'r1 enable']);
 });
 
 describe('acknowledge', () => {
