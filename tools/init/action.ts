@@ -132,7 +132,7 @@ function newSwarm(
   const topic = hasHub && !existsSync(notifyFile) ? newTopic() : null;
   const others = [
     ...boardFiles(options),
-    ...(own ? programFilesOf(own, folder, options.robots) : []),
+    ...(own ? programFilesOf(own, folder, boardIds(options)) : []),
     ...(options.board === 'turtlebot4' ? turtlebotFiles(folder) : []),
   ];
   const files: NewFile[] = [

@@ -3,10 +3,12 @@
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { basename, join, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { parse } from 'yaml';
 import { quoted } from '../../firmware/index.ts';
 import { LIBRARY_URL } from '../../hardware/program/node-runtime.ts';
 import { isObject, parseJson } from '../../src/common/json.ts';
 import { usageError } from '../cli/errors.ts';
+import { withoutKey } from '../swarm-file/yaml-text.ts';
 
 export interface OwnProgram {
   /** The keys of a robot's `board`, without `leaveMs`. */
@@ -76,11 +78,10 @@ export function roverNote({ hardware }: OwnProgram): string {
 export function programFilesOf(
   { main, examples, projectFiles }: OwnProgram,
   folder: string,
-  robots: number,
+  members: readonly string[],
 ): [name: string, text: () => string][] {
-  // A floor may place only the swarm's own robots.
   const fitted = (name: string, text: string): string =>
-    robots === 1 && name.endsWith('floor.yaml') ? text.replace(/^ {2}r2:.*\n/m, '') : text;
+    name.endsWith('floor.yaml') ? withStartsOf(members, text) : text;
   const missing = Object.entries(projectFiles).filter(([name]) => !existsSync(join(folder, name)));
   const named = (text: string): string =>
     main.endsWith('.mts')
@@ -93,6 +94,13 @@ export function programFilesOf(
     ]),
     ...missing.map(([name, text]): [string, () => string] => [name, () => text(folder)]),
   ];
+}
+
+/** A floor may place only the swarm's own robots. */
+function withStartsOf(members: readonly string[], text: string): string {
+  return Object.keys(parse(text).starts)
+    .filter((id) => !members.includes(id))
+    .reduce((rest, id) => withoutKey(rest, ['starts', id]), text);
 }
 
 /** Throws an ExitError if the folder's package.json would keep any program from running. */

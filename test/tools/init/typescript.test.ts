@@ -40,7 +40,8 @@ describe('--board johnny-five', () => {
   test.each([
     [1, ['r1']],
     [2, ['r1', 'r2']],
-  ])('the floor of %i rovers places exactly those', async (robots, ids) => {
+    [3, ['r1', 'r2']],
+  ])('the floor of %i rovers places those that have a branch', async (robots, ids) => {
     const { read } = await init(`--board johnny-five --robots ${robots}`);
     expect(read('floor.yaml').match(/\br\d(?=: )/g)).toEqual(ids);
   });
