@@ -8,8 +8,8 @@ import { createHash, createHmac, timingSafeEqual } from 'node:crypto';
 /** The message is for the user at the terminal. */
 export class TokensError extends Error {}
 
-const MIN_TOKEN_CHARACTERS = 16;
-const MAX_NAME_CHARACTERS = 64;
+export const MIN_TOKEN_CHARACTERS = 16;
+export const MAX_NAME_CHARACTERS = 64;
 const COMMENT = /\s#/;
 const NOT_ASCII =
   'the token contains a character that is not ASCII, such as a curly quote; remove it';

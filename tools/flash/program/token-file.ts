@@ -6,7 +6,11 @@
  */
 
 import { decodeText } from '../../../firmware/config/index.ts';
-import { parseTokenLine } from '../../../monitor/web/tokens.ts';
+import {
+  MAX_NAME_CHARACTERS,
+  MIN_TOKEN_CHARACTERS,
+  parseTokenLine,
+} from '../../../monitor/web/tokens.ts';
 import type { Secret } from './secret-search.ts';
 
 interface TokenLine {
@@ -29,7 +33,6 @@ export interface TokenEvidence {
 export const ACCESS_TOKENS = "a monitor's access tokens";
 
 const INSPECTED_BYTES = 64 * 1024;
-const NAME_AND_TOKEN = /^\S{1,64} \S{16,512}$/;
 /** The output of `openssl rand -hex 24`, as in the manual. No common checksum has this length. */
 const GENERATED = /^\W?[0-9a-f]{48}\W?$/i;
 const DIGEST = /^[0-9a-f]{32,}$/i;
@@ -72,7 +75,7 @@ function tokenLines(content: Buffer): TokenLine[] {
   for (const line of lines.map((each) => each.trim())) {
     if (line === '' || line.startsWith('#')) continue;
     const { name = '', token = '' } = parseTokenLine(line) ?? {};
-    if (!NAME_AND_TOKEN.test(`${name} ${token}`)) return [];
+    if (name.length > MAX_NAME_CHARACTERS || token.length < MIN_TOKEN_CHARACTERS) return [];
     found.push({ name, token: token.replace(/^(["'`])(.+)\1$/, '$2') });
   }
   return found;
