@@ -60,8 +60,7 @@ export class Motions {
   private call: Call | null = null;
   /** Resolves when all motions and stops so far have ended. */
   private idle: Promise<unknown> = Promise.resolve();
-  /** Resolves when the motors have stopped after every motion that was cut short. */
-  halted: Promise<unknown> = this.idle;
+  private lastHalt: Promise<unknown> = this.idle;
   private pendingHalts = 0;
   private pendingStops = 0;
   private isExiting = false;
@@ -78,6 +77,11 @@ export class Motions {
     this.stopOverdue = ports.makeTimer(() =>
       this.setFault('stopHangs', 'stop() does not return; check the motor controller'),
     );
+  }
+
+  /** Resolves when the motors have stopped after every motion that was cut short. */
+  get halted(): Promise<unknown> {
+    return this.lastHalt;
   }
 
   /** No motion is running, and the motors have stopped after any that was cut short. */
@@ -113,7 +117,7 @@ export class Motions {
   async halt(): Promise<void> {
     const { newest } = this;
     this.newest = null;
-    this.idle = this.halted = Promise.all([this.idle, this.endCall(newest?.abort)]);
+    this.idle = this.lastHalt = Promise.all([this.idle, this.endCall(newest?.abort)]);
     this.pendingHalts += 1;
     await this.idle;
     this.pendingHalts -= 1;

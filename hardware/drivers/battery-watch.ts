@@ -53,8 +53,7 @@ export class BatteryWatch {
   private jumpsMs: number[] = [];
   private sameDrivenMs = 0;
   private sameFlowedAh = 0;
-  /** The sensor's fault as a message, or null. */
-  fault: string | null = null;
+  private activeFault: string | null = null;
   private symptomMs = Number.NEGATIVE_INFINITY;
 
   constructor(battery: Battery, nowMs: number) {
@@ -62,6 +61,11 @@ export class BatteryWatch {
     const isFlat = likelyChemistries(battery).some((name) => CHEMISTRIES[name].isFlat);
     this.frozenAh = FROZEN_SHARE[isFlat ? 'flat' : 'sloped'] * battery.capacityAh;
     this.polledMs = nowMs;
+  }
+
+  /** The sensor's fault as a message, or null. */
+  get fault(): string | null {
+    return this.activeFault;
   }
 
   /** Returns whether the reading is usable. `driving`: the motors ran since the previous one. */
@@ -76,9 +80,9 @@ export class BatteryWatch {
       this.checkJump(last, reading);
       this.checkStuck(last, reading, driving);
     }
-    if (reading.atMs - this.symptomMs >= RECOVERY_MS) this.fault = null;
+    if (reading.atMs - this.symptomMs >= RECOVERY_MS) this.activeFault = null;
     const jumpedMs = this.jumpsMs[this.jumpsMs.length - 1] ?? Number.NEGATIVE_INFINITY;
-    return this.fault === null && !outside && reading.atMs - jumpedMs >= AFTER_JUMP_MS;
+    return this.activeFault === null && !outside && reading.atMs - jumpedMs >= AFTER_JUMP_MS;
   }
 
   /** Records a poll without a reading. `reason` is the driver's fault, if it has one. */
@@ -145,7 +149,7 @@ export class BatteryWatch {
 
   private raiseFault(what: string, atMs: number): void {
     // Keep the first message while the fault lasts, or its numbers would change with each reading.
-    this.fault ??= what;
+    this.activeFault ??= what;
     this.symptomMs = atMs;
   }
 }

@@ -30,7 +30,7 @@ type Stage = 'sent' | 'moving' | 'settled';
 const ASK_AGAIN_MS = 1000;
 
 export class Relay {
-  commandedClosed = false;
+  private isCommandedClosed = false;
   private readonly io: Io;
   private readonly board: RelayBoard;
   private readonly clock: Clock;
@@ -76,9 +76,13 @@ export class Relay {
     }
   }
 
+  get commandedClosed(): boolean {
+    return this.isCommandedClosed;
+  }
+
   /** The relay was commanded open and has settled, and its feedback, if any, confirms this. */
   get mayClose(): boolean {
-    if (this.commandedClosed || this.stage !== 'settled') return false;
+    if (this.isCommandedClosed || this.stage !== 'settled') return false;
     return this.contact === null || this.seen === false;
   }
 
@@ -89,7 +93,7 @@ export class Relay {
 
   get fault(): RelayFault | null {
     const { seen } = this;
-    if (seen === null || this.stage !== 'settled' || seen === this.commandedClosed) return null;
+    if (seen === null || this.stage !== 'settled' || seen === this.isCommandedClosed) return null;
     return seen ? 'welded' : 'silent';
   }
 
@@ -114,8 +118,8 @@ export class Relay {
     if (closed) this.device.close();
     else this.device.open();
     // A repeated command does not restart the settling time.
-    if (closed !== this.commandedClosed) this.enter('sent', this.clock.nowMs());
-    this.commandedClosed = closed;
+    if (closed !== this.isCommandedClosed) this.enter('sent', this.clock.nowMs());
+    this.isCommandedClosed = closed;
     this.ask();
   }
 

@@ -31,7 +31,7 @@ export class GpioLine {
   readonly pin: number;
   private readonly binding: GpioBinding;
   private readonly onEdge: () => void;
-  state: LineState = FREE;
+  private current: LineState = FREE;
 
   /** `onEdge` signals that an input may have changed. It can be late or missing. */
   constructor(pin: number, binding: GpioBinding, onEdge: () => void) {
@@ -40,12 +40,16 @@ export class GpioLine {
     this.onEdge = onEdge;
   }
 
+  get state(): LineState {
+    return this.current;
+  }
+
   /** Takes effect immediately for a pin that is in use, otherwise at `listen`. */
   input(pull: Pull): boolean {
     const { state } = this;
     if (state.is === 'output' || (state.is === 'input' && state.pull !== pull))
       return this.watch(pull);
-    if (state.is !== 'input') this.state = { is: 'future input', pull };
+    if (state.is !== 'input') this.current = { is: 'future input', pull };
     return true;
   }
 
@@ -58,21 +62,21 @@ export class GpioLine {
 
   /** Takes effect with the first write. */
   output(): void {
-    if (this.state.is === 'output') return;
+    if (this.current.is === 'output') return;
     this.free();
-    this.state = { is: 'future output' };
+    this.current = { is: 'future output' };
   }
 
   write(value: Value): boolean {
     const { state } = this;
     if (state.is === 'output') {
       if (!this.binding.set_gpio(this.pin, value)) return false;
-      this.state = { ...state, value };
+      this.current = { ...state, value };
       return true;
     }
     this.free();
     if (!this.binding.init_gpio(this.pin, this.binding.GPIO_MODE_OUTPUT, value)) return false;
-    this.state = { is: 'output', value, resting: value };
+    this.current = { is: 'output', value, resting: value };
     return true;
   }
 
@@ -89,13 +93,14 @@ export class GpioLine {
 
   /** Returns an output to its resting level. */
   rest(): void {
-    if (this.state.is === 'output') this.write(this.state.resting);
+    if (this.current.is === 'output') this.write(this.current.resting);
   }
 
   /** Releases the pin. Raspberry Pi OS kernels keep an output at its last level. */
   free(): void {
-    if (this.state.is === 'input' || this.state.is === 'output') this.binding.deinit_gpio(this.pin);
-    this.state = FREE;
+    if (this.current.is === 'input' || this.current.is === 'output')
+      this.binding.deinit_gpio(this.pin);
+    this.current = FREE;
   }
 
   private watch(pull: Pull): boolean {
@@ -104,7 +109,7 @@ export class GpioLine {
     const mode = this.inputMode(pull);
     const seen = binding.watch_gpio(pin, mode, 0, binding.GPIO_EDGE_BOTH, this.onEdge);
     if (seen === undefined) return false;
-    this.state = { is: 'input', pull };
+    this.current = { is: 'input', pull };
     return true;
   }
 

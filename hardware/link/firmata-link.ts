@@ -48,7 +48,7 @@ export class FirmataLink extends ReconnectingLink<FirmataBoard> {
 
   protected override async shutDown(): Promise<void> {
     if (this.connection !== null) this.dispose(this.connection);
-    this.live = null;
+    this.dropBoard();
     await this.opening;
     await this.releasing;
   }

@@ -29,7 +29,7 @@ export class GpioLink extends ReconnectingLink {
 
   protected override async shutDown(): Promise<void> {
     await this.opening;
-    this.live = null;
+    this.dropBoard();
     await this.dispose();
   }
 
@@ -79,7 +79,7 @@ export class GpioLink extends ReconnectingLink {
 
   private async fail(reason: string): Promise<void> {
     const disposed = this.dispose();
-    if (this.isClosing) this.live = null;
+    if (this.isClosing) this.dropBoard();
     else this.reportDown(reason);
     await disposed;
     if (!this.isClosing) this.retry.schedule();

@@ -12,11 +12,11 @@ export abstract class ReconnectingLink<Live extends LiveBoard = LiveBoard> imple
   protected readonly ports: LinkPorts;
   protected readonly listener: LinkListener<Live>;
   protected readonly retry: Retry;
-  live: LiveBoard | null = null;
+  private liveBoard: LiveBoard | null = null;
   /** The most recent connection attempt. */
   protected opening: Promise<void> = Promise.resolve();
   private closing: Promise<void> | null = null;
-  downReason: string | null = null;
+  private reasonDown: string | null = null;
 
   /** A subclass calls `start` at the end of its constructor, once its own fields are set. */
   constructor(plan: LinkPlan, ports: LinkPorts, listener: LinkListener<Live>) {
@@ -24,6 +24,14 @@ export abstract class ReconnectingLink<Live extends LiveBoard = LiveBoard> imple
     this.ports = ports;
     this.listener = listener;
     this.retry = new Retry(ports.clock, ports.makeTimer, () => this.start());
+  }
+
+  get live(): LiveBoard | null {
+    return this.liveBoard;
+  }
+
+  get downReason(): string | null {
+    return this.reasonDown;
   }
 
   close(): Promise<void> {
@@ -47,19 +55,24 @@ export abstract class ReconnectingLink<Live extends LiveBoard = LiveBoard> imple
   }
 
   protected reportUp(live: Live, notice: string): void {
-    this.live = live;
-    this.downReason = null;
+    this.liveBoard = live;
+    this.reasonDown = null;
     this.retry.succeeded();
     this.ports.onNotice(notice);
     this.listener.onUp(live);
   }
 
+  /** For a link that is closing, whose listener expects no more reports. */
+  protected dropBoard(): void {
+    this.liveBoard = null;
+  }
+
   /** Stays silent if the link was already down for the same reason. */
   protected reportDown(reason: string): void {
-    const wasUp = this.live !== null;
-    this.live = null;
-    if (!wasUp && reason === this.downReason) return;
-    this.downReason = reason;
+    const wasUp = this.liveBoard !== null;
+    this.liveBoard = null;
+    if (!wasUp && reason === this.reasonDown) return;
+    this.reasonDown = reason;
     this.ports.onNotice(reason);
     this.listener.onDown(reason);
   }

@@ -59,8 +59,7 @@ const TAKEN: Fault = {
 export class Motion {
   private readonly limits: MotionLimits;
   private move: Move | null = null;
-  /** `docked` until the board has been up, because the robot may be on a pad. */
-  place: DockState = 'docked';
+  private currentPlace: DockState = 'docked';
   /** `place` is based on the contact, or on what the bench has saved. */
   private hasPosition = false;
   /**
@@ -97,6 +96,11 @@ export class Motion {
     this.limits = limits;
   }
 
+  /** `docked` until the board has been up, because the robot may be on a pad. */
+  get place(): DockState {
+    return this.currentPlace;
+  }
+
   get drive(): Drive {
     if (this.move === null) return 'off';
     return this.move.kind === 'approach' ? 'forward' : 'backward';
@@ -104,7 +108,7 @@ export class Motion {
 
   /** Marks a `docked` that the contact does not back, because the board is down. */
   get placeFlags(): Pick<BodyReport, 'isPlaceGuessed' | 'isPlaceRemembered'> {
-    if (this.place !== 'docked' || this.isClosed) return {};
+    if (this.currentPlace !== 'docked' || this.isClosed) return {};
     return this.hasPosition ? { isPlaceRemembered: true } : { isPlaceGuessed: true };
   }
 
@@ -122,13 +126,13 @@ export class Motion {
     this.halt();
     this.activeFault = null;
     this.isClosed = closed;
-    if (closed) this.place = 'docked';
+    if (closed) this.currentPlace = 'docked';
     else if (!this.hasPosition) {
-      this.place = 'away';
+      this.currentPlace = 'away';
       this.mayBeHalfWay = true;
     }
     // Moved while the board was down, but perhaps only slightly.
-    else if (this.place === 'docked') this.place = 'leaving';
+    else if (this.currentPlace === 'docked') this.currentPlace = 'leaving';
     this.hasPosition = true;
   }
 
@@ -187,8 +191,8 @@ export class Motion {
       const openSinceMs = closed ? null : (move.openSinceMs ?? nowMs);
       this.move = { ...move, openSinceMs };
     } else if (closed) {
-      if (this.place === 'away') this.isSetDown = true;
-      this.place = 'docked';
+      if (this.currentPlace === 'away') this.isSetDown = true;
+      this.currentPlace = 'docked';
       this.pushAtMs = null;
     } else if (was) this.slipOff(nowMs);
   }
@@ -248,7 +252,12 @@ export class Motion {
   /** A robot that was lifted off a pad keeps that fault, because it may now stand on a table. */
   private noteCarried(): void {
     const hasContact = this.isClosed === true;
-    this.place = placeFrom({ hasContact, isInLane: null, isMoved: true, remembered: this.place });
+    this.currentPlace = placeFrom({
+      hasContact,
+      isInLane: null,
+      isMoved: true,
+      remembered: this.currentPlace,
+    });
     this.hasPosition = true;
     this.mayBeHalfWay = false;
   }
@@ -267,7 +276,7 @@ export class Motion {
   }
 
   private leave(nowMs: number): void {
-    if (this.move?.kind === 'leave' || (this.place === 'away' && !this.mayBeHalfWay)) return;
+    if (this.move?.kind === 'leave' || (this.currentPlace === 'away' && !this.mayBeHalfWay)) return;
     this.activeFault = null;
     this.backOff(nowMs);
   }
@@ -282,15 +291,15 @@ export class Motion {
 
   private forward(nowMs: number, { push = false } = {}): void {
     const { clearMs, approachMs } = this.limits;
-    this.place = 'approaching';
+    this.currentPlace = 'approaching';
     this.isSetDown = false;
     this.overSinceMs = null;
     this.move = { kind: 'approach', untilMs: nowMs + (push ? clearMs : approachMs), push };
   }
 
   private backOff(nowMs: number, taken = false): void {
-    const wasAway = this.place === 'away';
-    this.place = 'leaving';
+    const wasAway = this.currentPlace === 'away';
+    this.currentPlace = 'leaving';
     this.isSetDown = false;
     this.stays = false;
     this.pushAtMs = null;
@@ -329,31 +338,31 @@ export class Motion {
   private slipOff(nowMs: number): void {
     if (this.activeFault?.code === 'stuck-on-pad') {
       this.activeFault = null;
-      this.place = 'leaving';
+      this.currentPlace = 'leaving';
     } else if (this.stays) {
-      this.place = 'approaching';
+      this.currentPlace = 'approaching';
       this.pushAtMs = nowMs + FLICKER_MS;
     } else {
       this.hasLostContact = this.halted;
       if (this.staysSetDown) this.takenAtMs = nowMs + FLICKER_MS;
       // A robot that drove onto the pad may only have slipped. One that was set down was picked up.
-      this.place = this.halted && !this.isSetDown ? 'leaving' : 'away';
+      this.currentPlace = this.halted && !this.isSetDown ? 'leaving' : 'away';
     }
   }
 
   private arrive(place: DockState): void {
     this.mayBeHalfWay = false;
     this.move = null;
-    this.place = place;
+    this.currentPlace = place;
     this.restMs = FAULT_REST_MS;
   }
 
   private halt(): void {
-    if (this.move?.kind === 'leave' && this.move.wasAway) this.place = 'away';
+    if (this.move?.kind === 'leave' && this.move.wasAway) this.currentPlace = 'away';
     this.move = null;
     this.pushAtMs = null;
     this.stays = false;
-    if (this.isClosed) this.place = 'docked';
+    if (this.isClosed) this.currentPlace = 'docked';
   }
 
   private fail(code: AlarmCode, reason: string, nowMs: number): void {

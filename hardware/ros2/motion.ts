@@ -134,7 +134,7 @@ export class Nav2Motion {
   private cancelScope: 'docking' | 'driving' | null = null;
   /** An undocking would wait behind any client's docking, and that docking would take the pad. */
   private mustCancelDockings = false;
-  fault: string | null = 'rosbridge has not responded yet';
+  private linkFault: string | null = 'rosbridge has not responded yet';
   private dockingAlarm: string | null = null;
   private leavingAlarm: string | null = null;
 
@@ -149,6 +149,10 @@ export class Nav2Motion {
     this.isAtDockedPose = zone === 'inside';
     // Goals of the previous process may still be running. Otherwise, a work program keeps its goal.
     if (zone !== 'clear' && zone !== 'unknown') this.cancelScope = 'driving';
+  }
+
+  get fault(): string | null {
+    return this.linkFault;
   }
 
   get place(): DockState {
@@ -192,20 +196,20 @@ export class Nav2Motion {
   }
 
   up(): void {
-    this.fault = null;
+    this.linkFault = null;
     this.cancelScope ??= 'docking';
   }
 
   /** Nav2 continues with its goal, and the result is lost. */
   down(reason: string): void {
-    this.fault = reason;
+    this.linkFault = reason;
     this.wish = 'stay';
     this.leaveAtMs = null;
     if (this.goal !== null) this.loseGoal(false);
   }
 
   command(command: BodyCommand['do']): void {
-    if (this.fault !== null) return;
+    if (this.linkFault !== null) return;
     this.lastCommand = command;
     // These commands call off a departure that has not begun.
     if (
@@ -303,7 +307,7 @@ export class Nav2Motion {
   next(nowMs: number): Request | null {
     // The end of an earlier goal says nothing about a robot that was carried away.
     if (this.isCarried) this.zone = 'clear';
-    if (this.fault !== null) return this.isCarried ? this.remember() : null;
+    if (this.linkFault !== null) return this.isCarried ? this.remember() : null;
     const scope = this.cancelScope;
     this.cancelScope = null;
     if (scope !== null) return { do: 'cancel-all', scope };
