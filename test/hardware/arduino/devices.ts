@@ -35,11 +35,13 @@ export class PulseMeter {
 
   constructor(arduino: Arduino) {
     this.arduino = arduino;
+    const levels = new Map<Pin, Level | null>();
     listen(arduino, (pin, level, atMs) => {
-      const roseAtMs = this.roseAtMs.get(pin);
       if (level === 'high') this.roseAtMs.set(pin, atMs);
-      else if (level === 'low' && roseAtMs !== undefined)
-        this.widths.getOrInsert(pin, []).push(1000 * (atMs - roseAtMs));
+      // A released pin that is driven low again has no falling edge.
+      else if (level === 'low' && levels.get(pin) === 'high')
+        this.widths.getOrInsert(pin, []).push(1000 * (atMs - this.roseAtMs.get(pin)!));
+      levels.set(pin, level);
     });
   }
 
