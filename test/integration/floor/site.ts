@@ -10,6 +10,7 @@ import { loadSwarm } from '../../../firmware/config/index.ts';
 import { HUB_BROKER_FOLDER } from '../../../firmware/mqtt/index.ts';
 import type { Notification } from '../../../monitor/notify/notification.ts';
 import type { SwarmView } from '../../../monitor/view/view.ts';
+import { NO_INTENTIONS } from '../../../sim/floor/dock-watch.ts';
 import { Floor, usualLayout } from '../../../sim/floor/index.ts';
 import type { Layout } from '../../../sim/floor/layout.ts';
 import type { Rover } from '../../../sim/floor/rover.ts';
@@ -156,8 +157,9 @@ export class Site {
         if (notification) this.notifications.push(notification);
         else this.view = view;
       }
-      if (this.view)
-        this.floor.intentions = { ...intentionsOf(this.view, this.floor.room), isTroubled: true };
+      // A hub that is off shows neither who waits nor any alarm.
+      const shown = this.view ? intentionsOf(this.view, this.floor.room) : NO_INTENTIONS;
+      this.floor.intentions = { ...shown, isTroubled: true };
     }, 200);
   }
 
