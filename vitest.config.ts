@@ -33,6 +33,8 @@ const SAMPLED = testsUsing(
   (path) => (path.startsWith('test/') ? readSource(path) : ''),
 );
 const PROCESSES = ['test/integration/{processes,peers,hardware/program}/**/*.test.ts'];
+/** A starved program collides on a floor in real time, and each of these files fills two cores. */
+const FLOORS = ['test/integration/floor/*.test.ts'];
 /** Emulated chips, which need a whole core to keep up with real time. */
 const BOARDS = ['test/system/boards/**/*.test.ts', 'test/system/bin/bench.test.ts'];
 const MACHINES = ['test/system/machines/**/*.test.ts'];
@@ -68,11 +70,12 @@ const PROJECTS: Record<string, TestUserConfig>[] = [
     integration: {
       ...SWARMS,
       include: ['test/integration/**/*.test.ts'],
-      exclude: PROCESSES,
+      exclude: [...PROCESSES, ...FLOORS],
       isolate: false,
     },
     'integration-processes': { ...SWARMS, include: PROCESSES },
   },
+  { 'integration-floors': { ...SWARMS, include: FLOORS, maxWorkers: 1 } },
   {
     system: {
       include: ['test/system/**/*.test.ts'],
