@@ -139,7 +139,12 @@ describe('the monitor', () => {
         headers: { 'content-type': 'application/json', authorization: `Bearer ${TOKEN}` },
         body: JSON.stringify({ verb: 'charge', member: 'r1', reason: null }),
       });
-      expect(await answer.json()).toEqual({ schemaVersion: 1, ok: true, error: null });
+      expect(await answer.json()).toEqual({
+        schemaVersion: 1,
+        ok: true,
+        error: null,
+        transaction: expect.any(String),
+      });
       await until(
         'it stands in the history',
         async () => {

@@ -106,7 +106,7 @@ test('no route gives data to another computer without a token, or without encryp
   for (const { status } of await walk('http', headers)) expect(status).toBe(403);
   const answers = await walk('https', headers);
   for (const { path, needs, status } of answers)
-    expect(needs === 'command' ? [403] : [200, 400, 503], path).toContain(status);
+    expect(['none', 'read'].includes(needs) ? [200, 400, 503] : [403], path).toContain(status);
   expect(answers.find(({ path }) => path === '/api/live').body).toContain('Rosie');
 
   expect(await send('hub', [['http://127.0.0.1:8080/api/state']])).toMatchObject([{ status: 200 }]);

@@ -67,7 +67,11 @@ describe('the charts', () => {
     }
     // And it changes with the theme.
     const light = await page.evaluate<string>(VARIABLE);
-    await page.evaluate("document.documentElement.dataset.theme = 'dark'");
+    const useTheme = async (colorScheme: 'dark' | 'light') => {
+      await page.emulateMedia({ colorScheme });
+      await page.locator(`html[data-theme=${colorScheme}]`).waitFor();
+    };
+    await useTheme('dark');
     expect(await page.evaluate<string>(VARIABLE)).not.toBe(light);
     await until(
       'ink of the dark theme',
@@ -75,7 +79,7 @@ describe('the charts', () => {
     );
     // Nothing for axe-core to find, and nothing beyond the edge of a telephone.
     for (const theme of ['dark', 'light'] as const) {
-      await page.evaluate(`document.documentElement.dataset.theme = '${theme}'`);
+      await useTheme(theme);
       await picture(page, `charts-${theme}`);
       expect(await axeFindings(page)).toEqual([]);
     }
