@@ -40,6 +40,8 @@ export function planLanes(areas: readonly string[], tests: readonly TestFile[]):
       : 'machines';
     const laneOf = (test: TestFile): keyof Lanes => {
       if (test.project.startsWith('campaigns')) return 'campaigns';
+      // These tests fill every core anyway, and their time limit assumes that they get one.
+      if (test.project === 'unit') return 'alone';
       return RUNS_ALONE[area]?.includes(provisionOf(test) ?? '') ? 'alone' : shared;
     };
     for (const [lane, files] of Map.groupBy(own, laneOf)) {

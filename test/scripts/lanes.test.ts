@@ -27,7 +27,7 @@ test('every area with a test of an emulated board declares that', () => {
   expect(emulating).toEqual(lanes.alone.filter(has('system-boards')));
 });
 
-test('only campaigns run beside emulated chips and floors', async () => {
+test('only campaigns run beside emulated chips, floors and slow unit tests', async () => {
   const running = new Set<Job>();
   const overlaps: string[][] = [];
   await runLanes(lanes, async (job) => {
@@ -39,7 +39,8 @@ test('only campaigns run beside emulated chips and floors', async () => {
   });
   const shared = overlaps.filter((jobs) => jobs.length > 1).flat();
   expect(shared).toContain('hub system-machines');
-  expect(shared.filter((job) => /^(bench|hardware) .*system|^rovers|^floor/.test(job))).toEqual([]);
+  const alone = /^(bench|hardware) .*system|^(rovers|floor|slow) /;
+  expect(shared.filter((job) => alone.test(job))).toEqual([]);
 });
 
 test('a lane continues after a failure, and a crash or an empty area counts as one', async () => {
