@@ -13,9 +13,7 @@ import { scratchFolder } from '../../support/scratch.ts';
 
 const cwd = scratchFolder();
 
-test("bench --record replaces init's example with the pose of a docked TurtleBot 4, also with --ssh", {
-  timeout: 180_000,
-}, async () => {
+test("bench --record replaces init's example with the pose of a docked TurtleBot 4, also with --ssh", async () => {
   await roost(['init', '--board', 'turtlebot4', '--robots', '2', '--pads', '2'], { cwd });
   const clock = monotonicClock();
   const robot = new TurtleBot4({
