@@ -6,7 +6,7 @@
 import { commandsIn, type FixCommand } from '../../src/protocol/fix.ts';
 import { alarmKey } from './alarm-groups.ts';
 import { ON_PAD_CODES, UNREACHED_CODES } from './alarm-traits.ts';
-import { isAtPadPhase, isCurrent, isStranded, memberOf } from './members.ts';
+import { isAtPadPhase, isCurrent, isStranded, memberOf, resumeVerbOf } from './members.ts';
 import type { AlarmView, SwarmView } from './view.ts';
 import type { CommandRequest } from './wire.ts';
 
@@ -17,16 +17,14 @@ const VERBS: Partial<Record<FixCommand['command'], CommandRequest['verb']>> = {
   release: 'release',
   hold: 'hold',
   park: 'park',
-  resume: 'resume',
   acknowledge: 'looked',
 };
 
 export function actionsOf(alarm: AlarmView, view: SwarmView): AlarmAction[] {
   return commandsIn(alarm.fix).flatMap(({ command, member: id = '', moved }) => {
     const member = memberOf(view, id);
-    if (!member) return [];
-    const verb = command === 'resume' && 'disabled' in member ? 'enable' : VERBS[command];
-    if (!verb) return [];
+    const verb = command === 'resume' ? resumeVerbOf(member) : VERBS[command];
+    if (!verb || !member) return [];
     const action = { verb, member: id, alarm: alarmKey(alarm), ...(moved && { moved }) };
     if (verb !== 'release' || !('queue' in member)) return action;
     return moved && !isTakingTurn(view, moved) ? action : [];

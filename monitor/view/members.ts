@@ -85,6 +85,11 @@ export function isStrandedAtPad(
   return (robot.place ?? 'away') !== 'away' && isStranded(robot);
 }
 
+/** The command that a person means who resumes this one member by name. */
+export function resumeVerbOf(member: RobotView | PadView | undefined): 'enable' | 'resume' {
+  return member && 'disabled' in member ? 'enable' : 'resume';
+}
+
 /** Whether the member's last state can be shown as its present one. */
 export function isCurrent({ online, stale, heardAtMs }: RobotView | PadView): boolean {
   // Some brokers withhold the retained availability, so a live state is enough.

@@ -4,6 +4,7 @@ import { loadZones, type SwarmConfig } from '../../firmware/config/index.ts';
 import { commandFor } from '../../firmware/index.ts';
 import { defaultReplyTimeout } from '../../monitor/host/reply-timeout.ts';
 import { formatList } from '../../monitor/view/format.ts';
+import { resumeVerbOf } from '../../monitor/view/members.ts';
 import { parseTime } from '../../src/common/duration.ts';
 import { formatDuration } from '../../src/common/format.ts';
 import { ORDERS } from '../../src/roles/index.ts';
@@ -43,10 +44,12 @@ export async function run(typed: string, command: OperatorCommand): Promise<void
   const charge = chargeFields(zones[0]!, command);
   const send = (name: typeof verb): Promise<Reply> =>
     deliver(swarm, target, { ...command, verb: name, moved, timeoutMs, charge });
-  let reply = failure ?? (await send(verb));
-  // Only a signature's refusal has a code. The robot's state cannot decide this, as it may be late.
+  // The state saves a refusal, which the logbook would show as a warning.
+  const sent = verb === 'resume' ? resumeVerbOf(swarm.view().robots[target.id]) : verb;
+  let reply = failure ?? (await send(sent));
+  // The state may be late. Only a signature's refusal has a code.
   const isDisabled = kind === 'robot' && reply.outcome === 'refused' && !reply.code;
-  if (verb === 'resume' && isDisabled) reply = await send('enable');
+  if (sent === 'resume' && isDisabled) reply = await send('enable');
   if (command.wait) reply = await awaitResult(swarm, target, reply, { ...charge, timeoutMs });
   const planned = charge.until && `has a deadline in ${formatDuration(parseTime(charge.until)!)}`;
   printReply(target, reply, { ...command, accepted: planned ?? accepted });

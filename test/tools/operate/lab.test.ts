@@ -187,7 +187,7 @@ test('only a resume that names a disabled robot ends that, and --all succeeds wi
     stderr: expect.stringContaining('roost resume r1'),
   });
   expect((await roost('resume Rosie')).code).toBe(0);
-  expect(sent.filter((line) => line.startsWith('r1'))).toEqual(['r1', 'r1 enable']);
+  expect(sent.filter((line) => line.startsWith('r1'))).toEqual(['r1 enable']);
 });
 
 describe('acknowledge', () => {
